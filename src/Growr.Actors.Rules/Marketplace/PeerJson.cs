@@ -43,10 +43,14 @@ public static class PeerJson
     /// For an optional field that a later release has added: a malformed value counts as missing. Earlier releases
     /// have ignored the field, so texts that they have stored can contain anything under its name.
     /// </summary>
-    public sealed class NullIfMalformed<T> : JsonConverter<T> where T : class
+    public sealed class NullIfMalformed<T> : JsonConverter<T>
     {
-        public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            TryRead<T>(JsonElement.ParseValue(ref reader), out var value) ? value : null;
+        public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+        {
+            var json = JsonElement.ParseValue(ref reader);
+            try { return json.Deserialize<T>(Options); }
+            catch (JsonException) { return default; }
+        }
 
         public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
             JsonSerializer.Serialize(writer, value, options);

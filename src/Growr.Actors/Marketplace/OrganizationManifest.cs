@@ -44,6 +44,10 @@ public sealed record OrganizationManifest
     /// <summary>Why it has last closed its books, in its own words.</summary>
     public string? RestartReason { get; init => field = value is null ? null : TypedText.OneLine(value); }
 
+    /// <summary>When it came to this node from another, in Unix seconds. Nothing proves it.</summary>
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<long?>))]
+    public long? MovedAt { get; init; }
+
     /// <summary>What it says of its office. Nothing proves it.</summary>
     [JsonConverter(typeof(PeerJson.NullIfMalformed<PublicProfile>))]
     public PublicProfile? Profile { get; init => field = value?.Cleaned(); }
@@ -61,6 +65,11 @@ public sealed record OrganizationManifest
 
     /// <summary>Whether the book with a key, in z-base-32, is still written.</summary>
     public bool IsOpen(string key) => Books.Any(book => book.ClosedAt is null && book.Key.ToId() == key);
+
+    /// <summary>Whether it has closed a book that another manifest still writes. A former host can pretend so.
+    /// </summary>
+    public bool Follows(OrganizationManifest other) =>
+        Books.Any(book => book.ClosedAt is not null && other.IsOpen(book.Key.ToId()));
 
     public ListedDueDates? DueDatesOf(ProjectKey project) =>
         DueDates?.FirstOrDefault(dates => dates.Project == project && dates.FirstOn <= dates.LastOn);

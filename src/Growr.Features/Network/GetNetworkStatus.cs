@@ -21,13 +21,15 @@ internal sealed record GetNetworkStatus : Query<NetworkStatus?>
         var (known, watched) = await call.Get<AccountsStore>().DoAsync(async db => (
             await db.Nodes.CountAsync(row => row.ExpiresAt > now && row.Trust != NodeTrust.Blocked),
             await db.Nodes.CountAsync(row => row.IsWatched)));
+        var (listings, witnessed) = await call.Get<HostChanges>().ListAsync();
         return new NetworkStatus(
             own.Network, own.Did, own.Name, own.Peers.Any(peer => peer.Tcp is not null || peer.Dht),
             own.Organizations.Count, known, watched, neighbours.Count,
             NeedsIntroduction: neighbours.Count > 0 && neighbours.TrueForAll(one => one.Row.ListsUs == false),
             metrics.Skips, metrics.Refusals.Values.Sum(),
             [.. call.Get<Neighbourhood>().JoinFaults.Select(one => new JoinFault(one.Key, one.Value))],
-            [.. (await call.Get<HostChanges>().ListAsync()).Take(SecondListingsMax)]);
+            [.. listings.OrderBy(one => one.IsFormerHost || one.IsBarred).Take(SecondListingsMax)],
+            [.. witnessed.OrderBy(one => !one.HasOtherHost).Take(SecondListingsMax)]);
     }
 }
 
@@ -45,10 +47,11 @@ internal sealed record GetNetworkStatus : Query<NetworkStatus?>
 /// <param name="Refused">Forged, malformed or excessive messages, since this process started.</param>
 /// <param name="JoinFaults">The addresses of --join that did not lead to a node when they were last tried.</param>
 /// <param name="SecondListings">Up to 100 organizations that a second node lists.</param>
+/// <param name="WitnessedHosts">Up to 100 words of witnesses on those, and on organizations with OTHER_HOST.</param>
 public sealed record NetworkStatus(
     string Network, string Did, string Name, bool HasAddress, int ListedOrganizations, int KnownNodes, int WatchedNodes,
     int Neighbours, bool NeedsIntroduction, long Skipped, long Refused, ImmutableArray<JoinFault> JoinFaults,
-    ImmutableArray<SecondListing> SecondListings);
+    ImmutableArray<SecondListing> SecondListings, ImmutableArray<WitnessedHost> WitnessedHosts);
 
 /// <summary>An address of --join that does not lead to a node.</summary>
 /// <param name="Address">The address, as HOST:PORT.</param>

@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -43,6 +44,9 @@ internal sealed class KnownOrganization(KnownOrganizationRow row, KnownNode node
 
     public KnownNode Node => node;
 
+    /// <summary>Its present host, which is <see cref="Node"/>, and its former ones.</summary>
+    public LenderHosts Hosts => field ??= row.ReadHosts(now);
+
     /// <summary>False once its node has left it out, or the node's manifest has expired.</summary>
     public bool IsListed => row.IsListed && now < node.Row.ExpiresAt;
 
@@ -51,6 +55,9 @@ internal sealed class KnownOrganization(KnownOrganizationRow row, KnownNode node
 
     public bool HasFormerConflict => row.AcceptedAt is not null;
 
+    /// <summary>Whether a book was given up after a conflict.</summary>
+    public bool HasGivenUp(string book) => row.Former().Contains(book);
+
     /// <summary>Its listed books, without those that were given up after a conflict.</summary>
-    public IEnumerable<ListedBook> ComparedBooks => Manifest.Books.ExceptBy(row.Former(), book => book.Key.ToId());
+    public IEnumerable<ListedBook> ComparedBooks => Manifest.Books.Where(book => !HasGivenUp(book.Key.ToId()));
 }

@@ -2,6 +2,8 @@ using Growr.Actors.Marketplace;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Gossip;
 using Growr.Features.Operating;
+using Growr.Features.Network.Upgrades;
+using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network;
@@ -40,6 +42,10 @@ internal sealed class NetworkFeature : IFeature
             organizations.Property(row => row.ConflictVersion).IsConcurrencyToken();
         })
         .Table<ListingRow>("network_listings", TableOwner.Organization, listed => listed.HasKey(row => row.TenantId))
+        .UpgradeStep("hosts of lenders", EarlierHosts.ConvertAsync)
+        // The backup may lack a change of host.
+        .AfterRestore("network_organizations",
+            (tables, _) => tables.Run("""UPDATE network_organizations SET "IsHostUnchecked" = true"""))
         .AfterRestore("network_directory",
             (tables, _) => tables.Run("""UPDATE network_directory SET "Epoch" = @p1""", DirectoryRow.NewEpoch()));
 }

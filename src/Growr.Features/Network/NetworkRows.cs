@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
+using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Gossip;
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Gossip;
 using Microsoft.EntityFrameworkCore;
@@ -100,19 +102,45 @@ internal sealed class KnownOrganizationRow
     /// <summary>When the operator last accepted its new books.</summary>
     public DateTimeOffset? AcceptedAt { get; set; }
 
+    /// <summary>When the operator last did so without keeping its witnessed months.</summary>
+    public DateTimeOffset? MonthsFrom { get; set; }
+
+    /// <summary>A <see cref="LenderHosts"/> as JSON; null until the upgrade has written it.</summary>
+    public string? Hosts { get; private set; }
+
+    /// <summary>This and the next are the parts of it that SQL reads or sets.</summary>
+    public bool IsHostUnchecked { get; private set; }
+
+    public bool IsHostDisputed { get; private set; }
+
     /// <summary>The keys of the books that were given up by then, with spaces between them.</summary>
     public string? FormerBooks { get; set; }
 
-    /// <summary>Each proof and each acceptance raises it, so that an acceptance cannot pass over a new proof.</summary>
+    /// <summary>Proofs, acceptances and news of hosts raise it, so that none of them passes over another.</summary>
     public int ConflictVersion { get; set; }
 
     public string[] Former() => FormerBooks?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Former books are no longer compared, so writing one again brings the conflict back.</summary>
-    public void List(string nodeDid, OrganizationManifest manifest)
+    public void List(OrganizationManifest manifest, LenderHosts hosts)
     {
-        (NodeDid, Manifest, IsListed) = (nodeDid, manifest.Text, true);
+        (NodeDid, Manifest, IsListed) = (manifest.Node, manifest.Text, true);
         IsInConflict |= Former().Any(manifest.IsOpen);
+        Write(hosts);
+    }
+
+    public LenderHosts ReadHosts(DateTimeOffset now) =>
+        (Hosts is null
+            ? LenderHosts.From(OrganizationManifest.ReadStored(Manifest), now)
+            : JsonSerializer.Deserialize<LenderHosts>(Hosts)!)
+        with { IsUnchecked = IsHostUnchecked, IsDisputed = IsHostDisputed };
+
+    public void Write(LenderHosts hosts)
+    {
+        var next = (JsonSerializer.Serialize(hosts), hosts.IsUnchecked, hosts.IsDisputed);
+        if (next == (Hosts, IsHostUnchecked, IsHostDisputed)) return;
+        (Hosts, IsHostUnchecked, IsHostDisputed) = next;
+        ConflictVersion++;
     }
 }
 
@@ -134,6 +162,11 @@ internal static class NetworkTables
         public DbSet<KnownOrganizationRow> KnownOrganizations => db.Set<KnownOrganizationRow>();
         public DbSet<SecondListingRow> SecondListings => db.Set<SecondListingRow>();
         public DbSet<ListingRow> Listings => db.Set<ListingRow>();
+
+        /// <summary>Whether a manifest is of a host that was left. That host can prolong a visit beyond the change.
+        /// </summary>
+        public Task<bool> HasLeftAsync(OrganizationManifest lender) =>
+            db.KnownOrganizations.AnyAsync(row => row.Did == lender.Did && row.NodeDid != lender.Node);
 
         /// <summary>The row of a node, made if there is none.</summary>
         public async Task<NodeRow> NodeAsync(string did) =>

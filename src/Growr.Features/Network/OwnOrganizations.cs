@@ -98,6 +98,7 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             Web = node.Identities.WebNameOf(organization.Id),
             Books = [.. books, .. closed],
             RestartReason = organization.RestartReason,
+            MovedAt = organization.MovedAt?.ToUnixTimeSeconds(),
             Profile = organization.PublicProfile,
             DueDates = _dueDates.GetValueOrDefault(organization.Id),
         }.Sign(signer);

@@ -71,6 +71,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>Whether larger loans need votes; see `creditCommittee`.</summary>
     public bool HasCommittee { get; init; }
 
+    /// <summary>Whether it has come here from another host.</summary>
+    internal bool HasMoved { get; init; }
+
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
             one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? [], one.YearlyRateMax,
@@ -81,6 +84,7 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             HasCommittee = one.Committee is not null,
             FileRules = one.FileRules,
             Move = one.Move,
+            HasMoved = one.MovedAt is not null,
             IsFund = one.IsFund,
             RegistrationNumber = one.RegistrationNumber,
             PublicProfile = one.PublicProfile,

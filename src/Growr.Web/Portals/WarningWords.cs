@@ -7,6 +7,9 @@ namespace Growr.Web.Portals;
 /// <summary>The warnings about a lender, in plain words.</summary>
 internal static class WarningWords
 {
+    public static string HostChange(this Words words, DateOnly day) =>
+        words["Changed host on {0}. Newer signatures of the former host do not count.", day];
+
     public static (string Title, string Meaning) Warning(this Words words, LenderWarning warning) => warning switch
     {
         LenderWarning.Conflict => (
@@ -32,6 +35,9 @@ internal static class WarningWords
         LenderWarning.FormerConflict => (
             words["Had two versions of its books"],
             words["This lender once signed two histories. The operator of this node has accepted its new books."]),
+        LenderWarning.OtherHost => (
+            words["Followed at another host"],
+            words["A witness follows this lender at another host. Pay nothing until your operator has checked."]),
         _ => throw new UnreachableException($"{warning}"),
     };
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Marketplace.Hosts;
 
 namespace Growr.Actors.Marketplace.Watching;
 
@@ -21,6 +22,12 @@ public sealed record LenderFacts(OrganizationManifest Manifest, PublicRecord Rec
     /// <summary>When the reader last accepted its new books after a conflict.</summary>
     public DateTimeOffset? AcceptedAt { get; init; }
 
+    /// <summary>When the reader last accepted new books without keeping the witnessed months.</summary>
+    public DateTimeOffset? MonthsFrom { get; init; }
+
+    /// <summary>Null for a reader that remembers no hosts, and for its own lenders.</summary>
+    public LenderHosts? Hosts { get; init; }
+
     /// <summary>Whether the reader has seen a book replaced, which the manifest need not admit.</summary>
     public bool HasReplacedBook { get; init; }
 
@@ -39,6 +46,7 @@ public sealed record LenderFacts(OrganizationManifest Manifest, PublicRecord Rec
                 owing.Where(IsPublic).Any(IsSilent) || (owing.Count > 0 && Record.Figures.All(IsSilent))),
             (LenderWarning.Gone, !IsListed),
             (LenderWarning.FormerConflict, AcceptedAt is not null),
+            (LenderWarning.OtherHost, Hosts is { IsDisputed: true }),
         ];
         return [.. all.Where(one => one.Holds).Select(one => one.Warning)];
 
@@ -74,4 +82,8 @@ public enum LenderWarning
 
     /// <summary>This node's operator has accepted its new books after a conflict. This never ends.</summary>
     FormerConflict,
+
+    /// <summary>A trusted witness follows it at a host that this node has never followed; see `acceptNewHost`.
+    /// </summary>
+    OtherHost,
 }

@@ -15,7 +15,7 @@ namespace Growr.Actors.Marketplace.Watching;
 /// both, weighted by the last published amount lent; null without such a month. Of several currencies the worst counts,
 /// and projects without an amount count like another one. It is rounded down here, but not for the score.</param>
 /// <param name="WitnessedMonths">Calendar months in which a trusted witness signed a longer or new loan book.
-/// They begin again at 0 when new books are accepted after a conflict.</param>
+/// They begin again at 0 when new books are accepted after a conflict, unless the operator keeps them.</param>
 /// <param name="Warnings">What the score does not show.</param>
 /// <param name="Book">Key of the loan book that the figures are from; null before it was read.</param>
 /// <param name="Length">Number of blocks that this book had.</param>
@@ -46,7 +46,7 @@ public sealed record Reputation(
             .GroupBy(one => one.Lent?.Currency, one => (one.Row, one.Lent?.MinorUnits ?? one.Row.Loans))
             .Select(PointsOf).Where(points => points.Weight > 0)
             .OrderBy(points => (decimal)points.Sum / (decimal)points.Weight).FirstOrDefault();
-        var kept = Kept(lender.Manifest, trusted);
+        var kept = Kept(lender.Manifest, trusted.Where(one => lender.Hosts?.IsHost(one.Witness) != true));
         var months = MonthsOf(lender, kept);
         return new(
             lender.IsInConflict ? 0 : weight == 0 ? null : (int)(sum * months / weight / (months + MonthsForHalf)),
@@ -84,8 +84,9 @@ public sealed record Reputation(
         foreach (var (by, head) in signed.SelectMany(one => one.Books, (one, head) => (one, head)))
         {
             if (!longest.TryGetValue(head.Key, out var before) || head.LengthBlocks <= before) continue;
+            if (lender.Hosts?.Predates(head.Key.ToId(), by.Iat) == false) continue;
             longest[head.Key] = head.LengthBlocks;
-            if (lender.AcceptedAt is not { } since || by.Iat >= since.ToUnixTimeSeconds()) months.Add(by.Month);
+            if (lender.MonthsFrom is not { } since || by.Iat >= since.ToUnixTimeSeconds()) months.Add(by.Month);
         }
         return months.Count;
     }

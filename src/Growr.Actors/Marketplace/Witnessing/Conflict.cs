@@ -19,6 +19,15 @@ public sealed record Conflict(CoreKey Book)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ListedIn { get; init; }
 
+    /// <summary>When the node that answers <c>heads</c> stored it, in Unix seconds. It is only that node's word.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? FoundAt { get; init; }
+
+    /// <summary>The host at which that node has seen the book open, if any. This too is only its word.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Node { get; init; }
+
     public static Conflict Of(CoreKey book, CoreConflict evidence) =>
         new(book) { Evidence = Base64UrlText.Encode(evidence.WithSignatures(one => Lean(one)).Encode()) };
 

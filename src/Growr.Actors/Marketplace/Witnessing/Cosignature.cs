@@ -15,6 +15,11 @@ public sealed record Cosignature(
 {
     public const string Type = "growr-witness+jwt";
 
+    /// <summary>The DID of the host at which the witness follows the organization; null from earlier releases.
+    /// </summary>
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<string>))]
+    public string? Node { get; init => field = value is not null && SignedForm.IsDid(value) ? value : null; }
+
     /// <summary>The signed text, which is passed on unchanged.</summary>
     [JsonIgnore]
     public string Text { get; private init; } = "";
@@ -32,9 +37,10 @@ public sealed record Cosignature(
     private long Blocks => Books.Sum(book => (long)book.LengthBlocks);
 
     public static Cosignature Sign(
-        ISigner witness, string organization, IReadOnlyList<CosignedHead> books, DateTimeOffset now)
+        ISigner witness, string organization, IReadOnlyList<CosignedHead> books, DateTimeOffset now,
+        string? node = null)
     {
-        var unsigned = new Cosignature(witness.Did(), now.ToUnixTimeSeconds(), organization, books);
+        var unsigned = new Cosignature(witness.Did(), now.ToUnixTimeSeconds(), organization, books) { Node = node };
         return unsigned with { Text = SignedForm.Sign(Type, unsigned, witness) };
     }
 

@@ -33,6 +33,12 @@ internal enum Notice
     /// <summary>To an investor: a lender on another node has signed two histories of its books.</summary>
     LenderInConflict,
 
+    /// <summary>To an investor: a witness follows a lender at a host that this node does not.</summary>
+    LenderAtOtherHost,
+
+    /// <summary>To an investor: this node follows a lender at another host than before.</summary>
+    LenderChangedHost,
+
     /// <summary>To an organization's admins: one of them wants to connect a wallet.</summary>
     WalletProposed,
 

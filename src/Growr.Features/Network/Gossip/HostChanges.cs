@@ -1,83 +1,171 @@
+using System.Collections.Immutable;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Hosts;
+using Growr.Actors.Marketplace.Witnessing;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Features.Network.Partners;
 using Growr.Features.Network.Remote;
+using Growr.Features.Network.Watching;
+using Growr.Features.Network.Witnessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Gossip;
 
-/// <summary>
-/// Follows organizations that move. Every host that an organization ever had can sign as that organization, so no
-/// signature tells which one is right. The present host therefore stays for as long as it lists the organization, and
-/// a second listing waits until that ends or the operator accepts it.
-/// </summary>
-internal sealed class HostChanges(AccountsStore store, TimeProvider clock)
+/// <summary>Follows organizations that move: gathers their <see cref="HostClaims"/>, and stores the outcome.</summary>
+internal sealed class HostChanges(GrowrNode node, OwnNetwork network, AccountsStore store)
 {
-    /// <summary>Those of watched nodes whose manifests are in force.</summary>
-    public Task<List<SecondListing>> ListAsync() => store.DoAsync(async db => (await InForceAsync(db)).ConvertAll(
-        listing => new SecondListing(listing.Lender.Did, listing.Present.Name, listing.Lender.NodeDid,
-            listing.Node.Did, listing.Node.Domain, listing.IsOfFormerHost)));
+    /// <summary>The host of an organization has changed, or the operator has confirmed it.</summary>
+    public event Action? Changed;
 
-    /// <summary>Follows each organization that its host no longer lists, if exactly one new host does.</summary>
-    public Task FollowAsync() => store.DoAsync(async db =>
+    /// <summary>The organizations that a second watched node lists, or that a witness follows elsewhere.</summary>
+    public Task<(List<SecondListing> Listings, List<WitnessedHost> Witnessed)> ListAsync() => store.DoAsync(async db =>
     {
-        var now = clock.GetUtcNow();
-        var orphaned = from listing in await InForceAsync(db)
-                       where (!listing.Lender.IsListed || listing.Host.ExpiresAt <= now) && !listing.IsOfFormerHost
-                       group listing by listing.Lender.Did;
-        foreach (var listings in orphaned.Where(listings => listings.Count() == 1).ToList())
-            await MoveAsync(db, listings.Single());
-        return true;
+        var (listings, witnessed) = (new List<SecondListing>(), new List<WitnessedHost>());
+        foreach (var (lender, hosts, claims) in await CasesAsync(db, await ContestedAsync(db)))
+        {
+            var (name, voices) = (OrganizationManifest.ReadStored(lender.Manifest).Name, claims.Voices(hosts).ToList());
+            foreach (var claim in claims.Others)
+                listings.Add(new(lender.Did, name, hosts.Present, claim.Node,
+                    (await db.Nodes.FindAsync(claim.Node))!.Domain,
+                    hosts.IsHost(claim.Node) || (claim.SeemsFormer && !voices.Exists(one => one.Node == claim.Node)),
+                    hosts.Barred.Contains(claim.Node)));
+            foreach (var voice in voices.Where(one => one.Node is not null))
+                witnessed.Add(new(lender.Did, name, hosts.Present, hosts.IsDisputed, voice.Witness,
+                    (await db.Nodes.FindAsync(voice.Witness))!.Manifest is { } text
+                        ? NodeManifest.ReadStored(text).Name
+                        : null,
+                    voice.Node!));
+        }
+        return (listings, witnessed);
     });
+
+    /// <summary>Reviews all organizations whose hosts are contested.</summary>
+    public async Task FollowAsync() => await ReviewAsync(await store.DoAsync(ContestedAsync));
+
+    /// <param name="dids">Of organizations.</param>
+    /// <param name="hasAsked">Whether the trusted mirrors have been asked about them.</param>
+    public async Task ReviewAsync(IEnumerable<string> dids, bool hasAsked = false)
+    {
+        foreach (var some in dids.Chunk(1_000))
+            if (await store.DoAsync(async db =>
+                {
+                    var hasChanged = false;
+                    foreach (var one in await CasesAsync(db, [.. some]))
+                        hasChanged |= await StoreAsync(
+                            db, one, (one.Claims with { HasAsked = hasAsked }).Review(one.Hosts));
+                    return hasChanged;
+                }))
+                Changed?.Invoke();
+    }
 
     /// <returns>False if that node does not list the organization.</returns>
-    public Task<bool> TryAcceptAsync(Call call, string organizationDid, string nodeDid) => store.DoAsync(async db =>
+    public async Task<bool> TryAcceptAsync(Call call, string organizationDid, string nodeDid)
     {
-        if (await call.HasActedAsync(db))
-            return true;
-        if ((await InForceAsync(db)).Find(listing =>
-            listing.Lender.Did == organizationDid && listing.Node.Did == nodeDid) is { } accepted)
-            await MoveAsync(db, accepted);
-        if (await db.KnownOrganizations.FindAsync(organizationDid) is { IsListed: true } lender
-            && lender.NodeDid == nodeDid)
-            return true;
-        db.Drop();
-        return false;
-    });
+        var isAccepted = await store.DoAsync(async db =>
+        {
+            if (await call.HasActedAsync(db))
+                return true;
+            if (await CasesAsync(db, [organizationDid]) is [var one]
+                && one.Claims.Accept(one.Hosts, nodeDid) is { } chosen)
+            {
+                await StoreAsync(db, one, chosen);
+                return true;
+            }
+            db.Drop();
+            return false;
+        });
+        if (isAccepted) Changed?.Invoke();
+        return isAccepted;
+    }
 
-    private static async Task MoveAsync(AccountsDb db, Listing listing)
+    /// <returns>True if the host has changed.</returns>
+    private static async Task<bool> StoreAsync(AccountsDb db, Case before, LenderHosts hosts)
     {
-        var lender = listing.Lender;
-        db.Remove(listing.Row);
+        var lender = before.Lender;
+        if (hosts.Present == lender.NodeDid)
+        {
+            lender.Write(hosts);
+            return false;
+        }
+        db.Remove((await db.SecondListings.FindAsync(lender.Did, hosts.Present))!);
         if (lender.IsListed && await db.SecondListings.FindAsync(lender.Did, lender.NodeDid) is null)
             db.SecondListings.Add(new() { Did = lender.Did, NodeDid = lender.NodeDid, Manifest = lender.Manifest });
-        lender.List(listing.Node.Did, listing.Second);
-        // A visit that has read the row before must not write the former host's manifest over this one.
-        lender.ConflictVersion++;
-        listing.Node.HasOurMoney |= await db.MetLenders.AnyAsync(met => met.OrganizationDid == lender.Did);
+        lender.List(before.Claims.Others.Single(claim => claim.Node == hosts.Present).Manifest, hosts);
+        (await db.Nodes.FindAsync(hosts.Present))!.HasOurMoney |=
+            await db.MetLenders.AnyAsync(met => met.OrganizationDid == lender.Did);
+        // The first sight was at a former host, whose figures say nothing about the lender.
+        if (hosts.ChangedAt is null && await db.Readings.FindAsync(lender.Did) is { } read)
+        {
+            db.AtStoring(() => db.CopiedRows.Where(row => row.Did == lender.Did).ExecuteDeleteAsync());
+            (read.Stamp, read.SizeBytes, read.HasRestated) = (null, 0, false);
+        }
+        return true;
     }
 
-    private Task<List<Listing>> InForceAsync(AccountsDb db)
+    private static Task<List<string>> ContestedAsync(AccountsDb db) => db.SecondListings.Select(row => row.Did)
+        .Union(db.KnownOrganizations.Where(row => row.IsHostDisputed).Select(row => row.Did)).ToListAsync();
+
+    private async Task<List<Case>> CasesAsync(AccountsDb db, List<string> dids)
     {
-        var now = clock.GetUtcNow();
-        return (from row in db.SecondListings
-                join lender in db.KnownOrganizations on row.Did equals lender.Did
-                join node in db.Nodes on row.NodeDid equals node.Did
-                join host in db.Nodes on lender.NodeDid equals host.Did
-                where node.IsWatched && node.ExpiresAt > now && node.Did != host.Did
-                orderby row.Did, row.NodeDid
-                select new Listing(row, lender, node, host)).ToListAsync();
+        var (now, cases) = (node.Now, new List<Case>());
+        var lenders = await (
+            from row in db.KnownOrganizations
+            join host in db.Nodes on row.NodeDid equals host.Did
+            where dids.Contains(row.Did)
+            orderby row.Did
+            select new { Row = row, IsListed = row.IsListed && host.ExpiresAt > now }).ToListAsync();
+        var listings = (await (
+            from row in db.SecondListings
+            join other in db.Nodes on row.NodeDid equals other.Did
+            where dids.Contains(row.Did) && other.IsWatched && other.ExpiresAt > now
+            orderby row.NodeDid
+            select new { row.Did, row.NodeDid, row.Manifest, other.Trust }).ToListAsync()).ToLookup(row => row.Did);
+        var signed = (await (
+            from row in db.Cosignatures
+            join witness in db.Nodes on row.Witness equals witness.Did
+            where dids.Contains(row.Organization) && row.Month == CosignatureRow.Newest
+                && witness.Trust == NodeTrust.Trusted
+            orderby row.Witness
+            select row.Text).ToListAsync()).Select(Cosignature.ReadStored).ToLookup(one => one.Organization);
+        foreach (var lender in lenders)
+        {
+            var (did, present) = (lender.Row.Did, OrganizationManifest.ReadStored(lender.Row.Manifest));
+            List<HostClaim> others =
+            [
+                .. from row in listings[did]
+                   where row.NodeDid != present.Node
+                   let manifest = OrganizationManifest.ReadStored(row.Manifest)
+                   select new HostClaim(manifest, row.Trust == NodeTrust.Trusted, present.Follows(manifest)),
+            ];
+            // The former host of one of our own lenders has no dispute with us.
+            var claims = new HostClaims(others, [.. signed[did].Where(one => one.Node != network.Did)], now)
+            {
+                IsListed = lender.IsListed,
+            };
+            cases.Add(new(lender.Row, lender.Row.ReadHosts(now), others is [] ? claims : claims with
+            {
+                DealsWithLender = network.Settings.IsMirror
+                    || await db.MetLenders.AnyAsync(met => met.OrganizationDid == did)
+                    || await db.Partners.AnyAsync(partner => partner.Did == did && !partner.IsRemoved),
+                Held = await HeldAsync(db, did),
+            }));
+        }
+        return cases;
     }
 
-    private sealed record Listing(SecondListingRow Row, KnownOrganizationRow Lender, NodeRow Node, NodeRow Host)
+    private static async Task<ImmutableDictionary<string, long>> HeldAsync(AccountsDb db, string did)
     {
-        public OrganizationManifest Present => field ??= OrganizationManifest.ReadStored(Lender.Manifest);
-
-        public OrganizationManifest Second => field ??= OrganizationManifest.ReadStored(Row.Manifest);
-
-        public bool IsOfFormerHost =>
-            Present.Books.Any(book => book.ClosedAt != null && Second.IsOpen(book.Key.ToId()));
+        var held = await db.MirroredBooks.Where(row => row.Organization == did && row.SignedHash != null)
+            .ToDictionaryAsync(row => row.Key, row => row.SignedLength);
+        if (await db.Readings.FindAsync(did) is { } read)
+            foreach (var (book, length) in
+                new[] { (read.LoansBook, read.LoansLength), (read.ProjectsBook, read.ProjectsLength) })
+                if (book is not null) held[book] = Math.Max(length, held.GetValueOrDefault(book));
+        return held.ToImmutableDictionary();
     }
+
+    private sealed record Case(KnownOrganizationRow Lender, LenderHosts Hosts, HostClaims Claims);
 }
 
 /// <summary>A node lists an organization that this node follows at another; see `acceptNewHost`.</summary>
@@ -86,7 +174,21 @@ internal sealed class HostChanges(AccountsStore store, TimeProvider clock)
 /// <param name="PresentNodeDid">DID of the node at which it is followed.</param>
 /// <param name="NodeDid">DID of the other node.</param>
 /// <param name="Domain">The checked domain of the other node; null without one.</param>
-/// <param name="IsFormerHost">Whether the other node still writes books that the organization has closed.</param>
+/// <param name="IsFormerHost">Whether this node has left the other one, or that one still writes books that the
+/// organization has closed.</param>
+/// <param name="IsBarred">True if only `acceptNewHost` changes to it, because another host was preferred.</param>
 public sealed record SecondListing(
     string OrganizationDid, string Organization, string PresentNodeDid, string NodeDid, string? Domain,
-    bool IsFormerHost);
+    bool IsFormerHost, bool IsBarred);
+
+/// <summary>Where a trusted witness follows an organization whose host is contested.</summary>
+/// <param name="OrganizationDid">DID of the organization.</param>
+/// <param name="Organization">The name that it gives itself.</param>
+/// <param name="PresentNodeDid">DID of the node at which this node follows it.</param>
+/// <param name="HasOtherHost">Whether it has the warning OTHER_HOST, by this witness or another.</param>
+/// <param name="WitnessDid">DID of the witness.</param>
+/// <param name="Witness">The name that the witness gives itself; null while it has not been found.</param>
+/// <param name="NodeDid">DID of the host that the witness has named within 30 days.</param>
+public sealed record WitnessedHost(
+    string OrganizationDid, string Organization, string PresentNodeDid, bool HasOtherHost, string WitnessDid,
+    string? Witness, string NodeDid);

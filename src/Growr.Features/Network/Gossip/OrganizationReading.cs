@@ -1,11 +1,13 @@
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Gossip;
 
 /// <summary>Reads the organizations of a watched node when its digest has changed, from it or from a mirror.</summary>
-internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics metrics, HostChanges hosts)
+internal sealed class OrganizationReading(
+    AccountsStore store, NetworkMetrics metrics, HostChanges hosts, TimeProvider clock)
 {
     /// <summary>Organizations that are remembered of one node, with those that it no longer lists.</summary>
     public const int RememberedMax = 2 * OrganizationSet.CountMax;
@@ -50,7 +52,7 @@ internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics me
     private async Task<bool> StoreAsync(AccountsDb db, KnownNode of, Dictionary<string, OrganizationManifest> listed)
     {
         if (await db.Nodes.FindAsync(of.Did) is not { } node) return false;
-        var dids = listed.Keys.ToList();
+        var (dids, now) = (listed.Keys.ToList(), clock.GetUtcNow());
         var rows = await db.KnownOrganizations.Where(row => row.NodeDid == of.Did || dids.Contains(row.Did))
             .ToDictionaryAsync(row => row.Did);
         foreach (var row in rows.Values.Where(row => row.NodeDid == of.Did)) row.IsListed = listed.ContainsKey(row.Did);
@@ -60,7 +62,9 @@ internal sealed class OrganizationReading(AccountsStore store, NetworkMetrics me
             if (!rows.TryGetValue(did, out var row) && rows.Count < RememberedMax)
                 db.KnownOrganizations.Add(row = rows[did] = new() { Did = did, NodeDid = of.Did, Manifest = "" });
             if (row?.NodeDid == of.Did)
-                row.List(of.Did, manifest);
+                row.List(manifest, row.Manifest is ""
+                    ? LenderHosts.AtFirstSight(manifest, now)
+                    : row.ReadHosts(now).Saw(manifest, now));
             else if (row is not null)
                 db.SecondListings.Add(new() { Did = did, NodeDid = of.Did, Manifest = manifest.Text });
         }

@@ -27,7 +27,7 @@ internal sealed class LenderVisit(
     public async Task MissedAsync(KnownNode missed, CancellationToken stop)
     {
         foreach (var met in await lenders.AtAsync(missed.Did))
-            await TellOfConflictAsync(met, await intents.OfAsync(met));
+            await TellAsync(met, await intents.OfAsync(met));
     }
 
     /// <returns>True if a statement was new.</returns>
@@ -58,13 +58,19 @@ internal sealed class LenderVisit(
         var (investor, deals) = (await holders.FindAsync(new(met.HolderId)), await intents.OfAsync(met));
         if (investor is null && !await ledgers.BindAsync(deals))
             return Intake.None;
-        await TellOfConflictAsync(met, deals);
+        await TellAsync(met, deals);
+        // The host has changed since this visit began.
+        if (deals.Exists(deal => deal.NodeDid != visit.Node.Did))
+            return Intake.None;
         var (intake, givenUp) = (Intake.None, new List<RemoteIntentCommands.GiveUp>());
         foreach (var deal in deals.Where(one => one.State.Step is not null))
         {
             if (ObstacleOf(deal, investor) is { } obstacle)
                 givenUp.Add(new(
                     deal.Entity, NewId(), ActorId.System, deal.State.Step!.Id, intents.Seal(deal.Id, obstacle)));
+            // It waits for the right host.
+            else if (deal.State.Step!.Commits && deal.Lender.Hosts.IsDisputed)
+                continue;
             else if (await DeliverAsync(visit, deal, investor!) is { } answer)
                 intake |= await statements.TakeAsync(visit, met, answer, deal);
         }
@@ -120,15 +126,25 @@ internal sealed class LenderVisit(
         return typed;
     }
 
-    private async Task TellOfConflictAsync(MetLenderRow met, List<RemoteDeal> deals)
+    /// <summary>Sends one letter for each conflict, each dispute about the host, and each change of host.</summary>
+    private async Task TellAsync(MetLenderRow met, List<RemoteDeal> deals)
     {
-        if (met.IsToldOfConflict && deals.Exists(deal => !deal.Lender.IsInConflict))
-            await lenders.ChangeAsync(met, row => row.IsToldOfConflict = false);
-        if (!deals.Exists(deal => deal.Lender.IsInConflict)
-            || (await lenders.FindAsync(met.OrganizationDid, new(met.HolderId)))!.IsToldOfConflict)
+        if (deals is not [{ Lender: var lender } first, ..])
             return;
-        await holders.TellAsync(Notice.LenderInConflict, new(met.HolderId), new(deals[0].Id));
-        await lenders.ChangeAsync(met, row => row.IsToldOfConflict = true);
+        var (told, hosts) = ((await lenders.FindAsync(met.OrganizationDid, new(met.HolderId)))!, lender.Hosts);
+        // The column has milliseconds.
+        var hasChanged = hosts.ChangedAt?.ToUnixTimeMilliseconds() != told.ToldOfChangeAt?.ToUnixTimeMilliseconds();
+        (Notice Notice, bool IsDue)[] all =
+        [
+            (Notice.LenderInConflict, lender.IsInConflict && !told.IsToldOfConflict),
+            (Notice.LenderAtOtherHost, hosts.IsDisputed && !told.IsToldOfOtherHost),
+            (Notice.LenderChangedHost, hasChanged),
+        ];
+        foreach (var (notice, _) in all.Where(one => one.IsDue))
+            await holders.TellAsync(notice, new(met.HolderId), new(first.Id));
+        if (hasChanged || (lender.IsInConflict, hosts.IsDisputed) != (told.IsToldOfConflict, told.IsToldOfOtherHost))
+            await lenders.ChangeAsync(met, row => (row.IsToldOfConflict, row.IsToldOfOtherHost, row.ToldOfChangeAt) =
+                (lender.IsInConflict, hosts.IsDisputed, hosts.ChangedAt));
     }
 
     private static CommandId NewId() => new(Ids.NewRandom());

@@ -10,6 +10,9 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
     public static Refusal InConflict => new(Codes.IllegalState,
         "This lender has signed two different histories of its books. This node begins nothing new with it.");
 
+    public static Refusal AtOtherHost => new(Codes.IllegalState,
+        "A witness follows this lender at another host. Ask the operator of this node to check which host is right.");
+
     /// <exception cref="RefusedError">NOT_FOUND: it is not an organization of a watched node.</exception>
     public async Task<KnownOrganization> LenderAsync(string organizationDid) =>
         (SignedForm.IsDid(organizationDid) ? await organizations.FindAsync(organizationDid) : null)
@@ -22,7 +25,12 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
         // An invitation or a payment can follow at any time, and only a visit learns of it.
         await nodes.KeepWatchingAsync(lender.Node.Did);
         return await store.DoAsync(async db => await db.MetLenders.FindAsync(lender.Did, investor.Value)
-            ?? db.MetLenders.Add(new() { OrganizationDid = lender.Did, HolderId = investor.Value }).Entity);
+            ?? db.MetLenders.Add(new()
+            {
+                OrganizationDid = lender.Did,
+                HolderId = investor.Value,
+                ToldOfChangeAt = lender.Hosts.ChangedAt,
+            }).Entity);
     }
 
     public Task<MetLenderRow?> FindAsync(string organizationDid, ActorId investor) =>

@@ -64,8 +64,8 @@ internal sealed class RemoteLedgers(
             view.Ledger.Warnings.Select(one => one.Code).Append(RemoteViews.UncheckedRate));
         await post.TellAsync(
             deal.Id, [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
-            // A conflict has a letter of its own.
-            (news, command) => news.Exists(one => one.Code != "CONFLICT")
+            // These have letters of their own.
+            (news, command) => news.Exists(one => one.Code is not ("CONFLICT" or "OTHER_HOST"))
                 ? holders.TellAsync(Notice.InvestmentWarning, deal.Investor, command)
                 : Task.CompletedTask);
     }

@@ -16,6 +16,11 @@ internal sealed class MetLenderRow
     public bool HasBadAnswer { get; set; }
 
     public bool IsToldOfConflict { get; set; }
+
+    public bool IsToldOfOtherHost { get; set; }
+
+    /// <summary>The last change of host that the holder was told of, or that was before the first meeting.</summary>
+    public DateTimeOffset? ToldOfChangeAt { get; set; }
 }
 
 /// <summary>Lists an entity. It is stored before the entity's first event, so that no step is left unfound.</summary>

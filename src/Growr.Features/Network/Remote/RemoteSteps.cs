@@ -46,8 +46,9 @@ internal static class RemoteSteps
             call.Get<OwnNetwork>().Require();
             if (deal.Lender.Node.Trust == NodeTrust.Blocked)
                 throw new RefusedError(Codes.IllegalState, "The operator of this node has blocked the lender's node.");
-            if (deal.Lender.IsInConflict && step is not (RemoteIntentCommands.Leave or RemoteIntentCommands.Change))
-                throw new RefusedError(MetLenders.InConflict);
+            if ((deal.Lender.IsInConflict || deal.Lender.Hosts.IsDisputed)
+                && step is not (RemoteIntentCommands.Leave or RemoteIntentCommands.Change))
+                throw new RefusedError(deal.Lender.IsInConflict ? MetLenders.InConflict : MetLenders.AtOtherHost);
         }
         await intents.SendAsync(step);
         var stored = await call.DealAsync(deal.Id);

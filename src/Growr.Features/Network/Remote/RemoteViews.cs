@@ -35,7 +35,7 @@ internal sealed class RemoteViews(
         var warnings = (await WarningsAsync(deal, kept, place)).Union(ledger.Warnings.Select(one => one.Code))
             .Union(ledger.IsOut || state.Binds ? await PublicWarningsAsync(deal) : []).ToList();
         var mayPay = state.Step is null && kept?.Current() is not { Status: IntentStatus.Signed, Countersigned: false }
-            && !warnings.Exists(code => code is "CONFLICT" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");
+            && !warnings.Exists(code => code is "CONFLICT" or "OTHER_HOST" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");
         return new(
             deal.Id, lender.Did, lender.Manifest.Name, deal.NodeDid, lender.Node.Domain, deal.ProjectKey,
             kept?.ProjectName ?? deal.Row.Project, calls.KeyOf(deal.Investor, lender.Did).Did())
@@ -51,6 +51,7 @@ internal sealed class RemoteViews(
             PayTo = mayPay && place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
             Progress = ProgressOf(kept, warnings.Contains(PoorRate) ? place with { Quote = null } : place, mayPay),
             PublicProfile = lender.Manifest.Profile,
+            HostChangedAt = lender.Hosts.ChangedAt,
             HeardAt = deal.Row.HeardAt,
             Currency = Currency.Parse(deal.Row.Currency),
             Kept = kept,
@@ -103,6 +104,7 @@ internal sealed class RemoteViews(
         (string Code, bool Applies)[] all =
         [
             ("CONFLICT", deal.Lender.IsInConflict),
+            ("OTHER_HOST", deal.Lender.Hosts.IsDisputed),
             ("BLOCKED", deal.Lender.Node.Trust == NodeTrust.Blocked),
             ("BEHIND", deal.State.IsBehind),
             ("PAY_TO_CHANGED", deal.State.HasChangedPayTo && !place.IsInContract),

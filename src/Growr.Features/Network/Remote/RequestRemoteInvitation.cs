@@ -35,6 +35,8 @@ internal sealed record RequestRemoteInvitation(
         var lender = await call.Get<MetLenders>().LenderAsync(OrganizationDid);
         if (lender.IsInConflict)
             throw new RefusedError(MetLenders.InConflict);
+        if (lender.Hosts.IsDisputed)
+            throw new RefusedError(MetLenders.AtOtherHost);
         var project = await call.Get<WatchedProjects>().FindAsync(OrganizationDid, ProjectKey)
             ?? throw RefusedError.NotFound("No such project.");
         CheckAmount(project.Currency);

@@ -59,7 +59,7 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
         where home.IsWatched && (did == null || row.Did == did)
         select new Stored(row, home.Domain, home.ExpiresAt > now, state);
 
-    private static NetworkLender Other(Stored other, Parsed parsed)
+    private NetworkLender Other(Stored other, Parsed parsed)
     {
         var facts = new LenderFacts(parsed.Manifest, parsed.Record ?? PublicRecord.Empty)
         {
@@ -68,6 +68,8 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
             IsListed = other.Row.IsListed && other.IsInForce,
             IsInConflict = other.Row.IsInConflict,
             AcceptedAt = other.Row.AcceptedAt,
+            MonthsFrom = other.Row.MonthsFrom,
+            Hosts = other.Row.ReadHosts(node.Now),
             HasReplacedBook = other.State?.HasReplacedBook == true,
             HasRestated = other.State?.HasRestated == true,
         };

@@ -42,6 +42,9 @@ internal sealed record NetworkOrganization(
     /// <summary>What the lender publishes about itself, which nobody has checked; null for nothing.</summary>
     public PublicProfile? PublicProfile { get; init; }
 
+    /// <summary>When this node last followed it to another host; null if it never has.</summary>
+    public DateTimeOffset? HostChangedAt { get; init; }
+
     internal bool IsOwn { get; init; }
 
     /// <summary>When this was asked.</summary>
@@ -57,6 +60,7 @@ internal sealed record NetworkOrganization(
         {
             RestartReason = said.RestartReason,
             PublicProfile = said.Profile,
+            HostChangedAt = lender.Facts.Hosts?.ChangedAt,
             IsOwn = lender.IsOwn,
             At = now,
         };

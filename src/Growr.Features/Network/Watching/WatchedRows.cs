@@ -39,6 +39,7 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
     public Task<bool> StoreAsync(OrganizationManifest lender, Reading read, DateTimeOffset? seenAt) =>
         store.DoAsync(async db =>
         {
+            if (await db.HasLeftAsync(lender)) return false;
             var state = await StateAsync(db, lender);
             // A new home of a cluster has no copies, so a peer could hand it an earlier part of the same book.
             if (IsBehind(read.Loans, state.LoansBook, state.LoansLength)
@@ -61,8 +62,10 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
     /// <summary>Hides an organization. Its last sound rows stay, to be compared with the next sound ones.</summary>
     public Task RefuseAsync(OrganizationManifest lender, string books) => store.DoAsync(async db =>
     {
+        if (await db.HasLeftAsync(lender)) return false;
         var state = await StateAsync(db, lender);
-        return (state.Refused, state.RefusedAt) = (books, clock.GetUtcNow());
+        (state.Refused, state.RefusedAt) = (books, clock.GetUtcNow());
+        return true;
     });
 
     public Task SeenAsync(string did, DateTimeOffset at) => store.ChangeAsync(db =>

@@ -8,8 +8,11 @@ namespace Growr.Features.Network.Witnessing;
 /// </summary>
 /// <param name="OrganizationDid">DID of the organization.</param>
 /// <param name="Reason">Why you believe that it was an accident. It is kept with the proofs, for operators.</param>
+/// <param name="KeepsMonths">True keeps its witnessed months, and so its score. That needs every proof to concern a
+/// book that a former host could sign (`isRetired`).</param>
 [Needs(Act.ManageNode), OnRepeat(Repeat.OwnAnswer)]
-internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : Command<WitnessingStatus>
+internal sealed record AcceptNewBooks(string OrganizationDid, string Reason, bool KeepsMonths = false)
+    : Command<WitnessingStatus>
 {
     // No signature can tell an accident from fraud, so each operator decides alone. The decision covers all books that
     // are closed by then, because one accident forks several, and their proofs arrive at different times. Those books
@@ -26,9 +29,8 @@ internal sealed record AcceptNewBooks(string OrganizationDid, string Reason) : C
         if (lender is { IsInConflict: false, HasFormerConflict: false })
             throw new RefusedError(Codes.IllegalState, "This node knows of no conflict of this lender.");
         var box = call.Get<AccountKeys>().SealReason(MembershipRules.Node, reason);
-        if (!await call.Get<Conflicts>().TryAcceptAsync(call, lender.Did, box))
-            throw new RefusedError(
-                Codes.IllegalState, "The lender still writes a book that has two versions. It must begin new books.");
+        if (await call.Get<Conflicts>().AcceptAsync(call, lender.Did, box, KeepsMonths) is { } refusal)
+            throw new RefusedError(refusal);
         if (lender.Node.IsWatched) call.Get<RoundJob>().VisitSoon(lender.Node.Did);
         return await call.Get<Witnesses>().StatusAsync();
     }

@@ -23,24 +23,29 @@ internal sealed class Cosignatures(OwnNetwork network, AccountsStore store)
     /// <summary>Stores a verified cosignature if it is the newest, or the first of its month.</summary>
     public static async Task<bool> KeepAsync(AccountsDb db, Cosignature offered, TenantId? own = null)
     {
-        var isFirst = await PutAsync(offered.Month, held => held.IsAfter(offered));
-        return await PutAsync(CosignatureRow.Newest, offered.IsAfter) || isFirst;
+        var isFirst = await PutAsync(db, offered, offered.Month, held => held.IsAfter(offered), own);
+        return await PutAsync(db, offered, CosignatureRow.Newest, offered.IsAfter, own) || isFirst;
+    }
 
-        async Task<bool> PutAsync(int month, Func<Cosignature, bool> replaces)
-        {
-            if (await db.Cosignatures.FindAsync(offered.Organization, offered.Witness, month) is not { } row)
-                db.Cosignatures.Add(new()
-                {
-                    Organization = offered.Organization,
-                    Witness = offered.Witness,
-                    Month = month,
-                    Text = offered.Text,
-                    TenantId = own?.Value,
-                });
-            else if (replaces(Cosignature.ReadStored(row.Text))) row.Text = offered.Text;
-            else return false;
-            return true;
-        }
+    /// <summary>Stores for good what this mirror has signed last before it changed an organization's host.</summary>
+    public static Task KeepLastAtHostAsync(AccountsDb db, Cosignature last) =>
+        PutAsync(db, last, -1 - (int)(last.Iat % int.MaxValue), last.IsAfter, own: null);
+
+    private static async Task<bool> PutAsync(
+        AccountsDb db, Cosignature offered, int month, Func<Cosignature, bool> replaces, TenantId? own)
+    {
+        if (await db.Cosignatures.FindAsync(offered.Organization, offered.Witness, month) is not { } row)
+            db.Cosignatures.Add(new()
+            {
+                Organization = offered.Organization,
+                Witness = offered.Witness,
+                Month = month,
+                Text = offered.Text,
+                TenantId = own?.Value,
+            });
+        else if (replaces(Cosignature.ReadStored(row.Text))) row.Text = offered.Text;
+        else return false;
+        return true;
     }
 
     private async Task<ILookup<string, Cosignature>> ReadAsync(

@@ -20,16 +20,27 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
     /// <exception cref="RefusedError">CONFLICT: a copy lacks the head that was signed last.</exception>
     public Task<Cosignature?> SignAsync(OrganizationManifest organization) => store.DoAsync(async db =>
     {
+        if (await db.KnownOrganizations.FindAsync(organization.Did) is not { } lender
+            || lender.NodeDid != organization.Node)
+            return null;
         var (last, heads) = (await LastAsync(db, organization.Did), new List<CosignedHead>());
+        var hosts = lender.ReadHosts(node.Now);
         foreach (var book in organization.Books)
             if (await db.MirroredBooks.FindAsync(organization.Did, book.Key.ToId()) is { IsKept: true } row
-                && await AdvanceAsync(row) is { } head)
+                && await AdvanceAsync(row, hosts.IsRetired(row.Key)) is { } head)
                 heads.Add(head);
         if (heads.Count == 0) return null;
-        if (last is not null && last.Books.SequenceEqual(heads) && MirrorRules.IsOfToday(last, node.Now)) return last;
+        if (last?.Node == organization.Node && last.Books.SequenceEqual(heads) && MirrorRules.IsOfToday(last, node.Now))
+            return last;
         // The clock may have been set back.
         var now = last?.IssuedAt > node.Now ? last.IssuedAt : node.Now;
-        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now);
+        if (last is not null && last.Node != organization.Node)
+        {
+            // Readers compare their copies of the retired books with this one, which is older than their own change.
+            await Cosignatures.KeepLastAtHostAsync(db, last);
+            if (now.ToUnixTimeSeconds() == last.Iat) now = now.AddSeconds(1);
+        }
+        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now, organization.Node);
         await Cosignatures.KeepAsync(db, signed);
         return signed;
     });
@@ -47,14 +58,14 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
         return true;
     });
 
-    private async Task<CosignedHead?> AdvanceAsync(MirroredBookRow row)
+    private async Task<CosignedHead?> AdvanceAsync(MirroredBookRow row, bool isRetired)
     {
         using var copy = await node.Copies.OpenAsync(row.Book);
         if (copy?.Core is not { ContiguousLengthBlocks: > 0 } core) return null;
         if (MirrorRules.NextHead(core, row.Signed) is not { } head)
         {
             metrics.Refused("head");
-            throw OtherHistory;
+            return isRetired ? null : throw OtherHistory;
         }
         (row.SignedLength, row.SignedHash) = ((long)head.LengthBlocks, head.TreeHash);
         return head;

@@ -59,6 +59,12 @@ internal sealed record KnownConflict(
     /// <summary>True while the organization still writes this book, so that `acceptNewBooks` is refused.</summary>
     public bool IsOpen { get; init; }
 
+    /// <summary>True if the organization has moved, and a former host could sign this book.</summary>
+    public bool IsRetired { get; init; }
+
+    /// <summary>True if this proof counts for nothing, because a former host may have made it.</summary>
+    public bool IsSetAside { get; init; }
+
     /// <summary>Why it has last begun new books, in its own words; null if it gives no reason.</summary>
     public string? RestartReason { get; init; }
 

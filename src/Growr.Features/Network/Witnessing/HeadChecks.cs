@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Actors.Swarm;
 
@@ -15,11 +16,14 @@ internal sealed class HeadChecks(
     : VisitingJob(node, network, nodes, "head-checks")
 {
     // Not stored: witnesses are asked again after a restart.
-    private readonly ConcurrentDictionary<(string Witness, string Organization), Cosignature> _waiting = [];
+    private readonly ConcurrentDictionary<(string Witness, string Organization, DateTimeOffset?), Cosignature>
+        _waiting = [];
 
-    public void Add(Cosignature signed)
+    /// <param name="signed">The newest of its witness.</param>
+    /// <param name="before">Or its newest before this change of host.</param>
+    public void Add(Cosignature signed, DateTimeOffset? before = null)
     {
-        var pair = (signed.Witness, signed.Organization);
+        var pair = (signed.Witness, signed.Organization, before);
         _waiting.AddOrUpdate(pair, signed, (_, held) => held.IsAfter(signed) ? held : signed);
     }
 
@@ -44,26 +48,37 @@ internal sealed class HeadChecks(
 
     public async Task CheckAsync(Cosignature signed, CancellationToken stop)
     {
-        try
+        if (await organizations.FindAsync(signed.Organization) is not { IsInConflict: false } lender) return;
+        var isTrusted = await Nodes.TrustAsync(signed.Witness) == NodeTrust.Trusted;
+        foreach (var head in signed.Books)
         {
-            if (await organizations.FindAsync(signed.Organization) is { IsInConflict: false } lender)
-                await CompareAsync(lender, signed, stop);
-        }
-        catch (BookConflictException found)
-        {
-            await conflicts.FoundAsync(signed.Organization, found);
+            // The lender could leave a retired book out of its manifest.
+            var book = head.Key.ToId();
+            var isCompared = lender.Hosts.IsRetired(book)
+                ? isTrusted && lender.Hosts.StayOf(book)?.Compares(book, signed.Iat) == true && !lender.HasGivenUp(book)
+                : lender.ComparedBooks.Any(listed => listed.Key == head.Key);
+            if (isCompared) await CompareAsync(lender, signed, head, stop);
         }
     }
 
-    private async Task CompareAsync(KnownOrganization lender, Cosignature signed, CancellationToken stop)
+    private async Task CompareAsync(
+        KnownOrganization lender, Cosignature signed, CosignedHead head, CancellationToken stop)
     {
-        foreach (var head in signed.Books.IntersectBy(lender.ComparedBooks.Select(book => book.Key), one => one.Key))
+        using var copy = await Node.Copies.OpenAsync(head.Key);
+        if (copy is null) return;
+        if (head.Fits(copy.Core) is null && head.LengthBlocks < copy.Core.Head.LengthBlocks)
+            await TryCopyTreeAsync(lender, head, stop);
+        try
         {
-            using var copy = await Node.Copies.OpenAsync(head.Key);
-            if (copy is null) continue;
-            if (head.Fits(copy.Core) is null && head.LengthBlocks < copy.Core.Head.LengthBlocks)
-                await TryCopyTreeAsync(lender, head, stop);
             if (head.Fits(copy.Core) != true) await OpenAtAsync(signed.Witness, head, stop);
+        }
+        catch (BookConflictException found)
+        {
+            // The witness's book may have grown since, and a difference beyond the head says nothing about the head.
+            var length = Math.Min(found.Evidence?.LengthBlocks ?? ulong.MaxValue,
+                head.Fits(copy.Core) == false ? head.LengthBlocks : ulong.MaxValue);
+            await conflicts.FoundAsync(lender.Did, found,
+                length <= head.LengthBlocks ? new Contradiction(signed.Witness, signed.Iat, (long)length) : null);
         }
     }
 
@@ -75,6 +90,10 @@ internal sealed class HeadChecks(
         try
         {
             await OpenAtAsync(lender.Node.Did, head, deadline.Token);
+        }
+        catch (BookConflictException found)
+        {
+            await conflicts.FoundAsync(lender.Did, found);
         }
         catch (Exception fault) when (fault is PeerLostException or OperationCanceledException)
         {

@@ -1,5 +1,7 @@
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Features.Core.Store;
+using Growr.Features.Network.Gossip;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Network.Witnessing;
@@ -11,6 +13,7 @@ internal sealed class Heads(
     Conflicts conflicts,
     OwnConflicts own,
     HeadChecks checks,
+    HostChanges hosts,
     AccountsStore store,
     NetworkMetrics metrics,
     TimeProvider clock)
@@ -30,36 +33,47 @@ internal sealed class Heads(
                 var answer = await visit.CallAsync<HeadList>("heads", new GetHeads(open, hasHistory));
                 var asked = answer.Organizations.Where(one => open.Remove(one.Id)).ToList();
                 foreach (var heads in asked)
-                    told.Add(new(heads.Id, LengthsOf(heads), await TakeAsync(heads, visit.Node.Did, trusted)));
+                    told.Add(new(heads.Id, LengthsOf(heads), await TakeAsync(heads, visit.Node, trusted)));
                 goesOn = answer.More && asked.Count > 0;
             }
         return told;
     }
 
-    private async Task<int> TakeAsync(OrganizationHeads heads, string from, HashSet<string> trusted)
+    private async Task<int> TakeAsync(OrganizationHeads heads, KnownNode from, HashSet<string> trusted)
     {
         foreach (var conflict in heads.Conflicts.Take(Conflicts.OfOrganizationMax))
             await own.TakeAsync(heads.Id, conflict);
         if (heads is { Conflicts: [], Cosignatures: [] } || await organizations.FindAsync(heads.Id) is not { } known)
             return 0;
         foreach (var conflict in heads.Conflicts.Take(Conflicts.OfOrganizationMax))
-            await conflicts.TakeAsync(known, conflict);
-        var month = 0;
-        foreach (var signed in Genuine(heads).GroupBy(one => one.Witness))
+            await conflicts.TakeAsync(known, conflict, trusted.Contains(from.Did) && from.Manifest.Mirror
+                ? new MirrorsWord(from.Did, conflict.FoundAt, conflict.Node)
+                : null);
+        var (month, namesOther) = (0, false);
+        foreach (var signed in Genuine(heads).Where(one => !known.Hosts.IsHost(one.Witness)).GroupBy(by => by.Witness))
         {
             // A lender's own witnesses earn it nothing, but they can still show that it has two histories.
             if (trusted.Contains(signed.Key) || known.Node.Manifest.Witnesses.Contains(signed.Key))
-                checks.Add(signed.Aggregate((newest, one) => one.IsAfter(newest) ? one : newest));
+                checks.Add(NewestOf(signed)!);
             if (!trusted.Contains(signed.Key)) continue;
-            if (signed.Key == from) month = signed.Max(one => one.Month);
+            foreach (var stay in known.Hosts.Stays)
+                if (NewestOf(signed.Where(one => one.Books.Any(head => stay.Compares(head.Key.ToId(), one.Iat))))
+                    is { } last)
+                    checks.Add(last, stay.Until);
+            if (signed.Key == from.Did) month = signed.Max(one => one.Month);
+            namesOther |= signed.Any(one => (one.Node ?? known.Node.Did) != known.Node.Did);
             await store.DoAsync(async db =>
             {
                 foreach (var one in signed) await Cosignatures.KeepAsync(db, one);
                 return true;
             });
         }
+        if (namesOther || known.Hosts.IsDisputed) await hosts.ReviewAsync([known.Did]);
         return month;
     }
+
+    private static Cosignature? NewestOf(IEnumerable<Cosignature> signed) =>
+        signed.Aggregate(default(Cosignature), (newest, one) => newest is null || one.IsAfter(newest) ? one : newest);
 
     private IEnumerable<Cosignature> Genuine(OrganizationHeads heads)
     {

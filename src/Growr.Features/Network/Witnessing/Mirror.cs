@@ -33,17 +33,17 @@ internal sealed class Mirror(
     {
         if (organization.IsInConflict) throw Cosigning.OtherHistory;
         var hasRoom = true;
-        try
-        {
-            // A full mirror still opens every book, because that compares it with the copy.
-            foreach (var book in organization.ComparedBooks.OrderBy(book => book.ClosedAt is not null))
+        // A full mirror still opens every book, because that compares it with the copy.
+        foreach (var book in organization.ComparedBooks.OrderBy(book => book.ClosedAt is not null))
+            try
+            {
                 hasRoom &= await CopyAsync(organization.Did, book.Key, book, ulong.MaxValue, line, stop);
-        }
-        catch (BookConflictException found)
-        {
-            await conflicts.FoundAsync(organization.Did, found);
-            throw Cosigning.OtherHistory;
-        }
+            }
+            catch (BookConflictException found)
+            {
+                await conflicts.FoundAsync(organization.Did, found);
+                if (!organization.Hosts.IsRetired(book.Key.ToId())) throw Cosigning.OtherHistory;
+            }
         return hasRoom ? await cosigning.SignAsync(organization.Manifest) : throw Full;
     }
 

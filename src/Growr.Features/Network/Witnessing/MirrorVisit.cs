@@ -53,6 +53,7 @@ internal sealed class MirrorVisit(
 
     private async Task RefillAsync(NodeVisit visit, List<KnownOrganization> lenders)
     {
+        lenders = lenders.FindAll(lender => !lender.Hosts.IsHost(visit.Node.Did));
         var offered = await heads.AskAsync(visit, lenders.Select(lender => lender.Did));
         foreach (var lender in lenders.Where(lender => offered.ContainsKey(lender.Did)).Shuffle())
             await mirror.RefillAsync(lender, offered[lender.Did], visit);

@@ -47,6 +47,8 @@ internal sealed class Witnesses(
         {
             IsInConflict = lender.IsInConflict,
             IsOpen = said.IsOpen(proof.Book),
+            IsRetired = lender.ReadHosts(clock.GetUtcNow()).IsRetired(proof.Book),
+            IsSetAside = proof.IsSetAside,
             RestartReason = said.RestartReason,
             AcceptedAt = proof.AcceptedAt,
             AcceptedReason = proof.AcceptedReason is { } box ? keys.OpenReason(MembershipRules.Node, box) : null,

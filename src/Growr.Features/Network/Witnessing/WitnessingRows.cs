@@ -39,7 +39,7 @@ internal sealed class CosignatureRow
     public required string Organization { get; init; }
     public required string Witness { get; init; }
 
-    /// <summary>A month such as 202701, or <see cref="Newest"/>.</summary>
+    /// <summary>A month such as 202701, or <see cref="Newest"/>. A mirror's last one at a host is below 0.</summary>
     public int Month { get; init; }
 
     public required string Text { get; set; }
@@ -48,13 +48,16 @@ internal sealed class CosignatureRow
     public string? TenantId { get; init; }
 }
 
-/// <summary>The proof that a book has two histories. It is never deleted.</summary>
+/// <summary>The proof that a book has two histories. One that counts is never deleted.</summary>
 internal sealed class ConflictRow
 {
     public required string Organization { get; init; }
     public required string Book { get; init; }
     public required string Json { get; init; }
     public DateTimeOffset FoundAt { get; init; }
+
+    /// <summary>True for the one proof of an organization that is kept although it does not count.</summary>
+    public bool IsSetAside { get; init; }
 
     /// <summary>When the operator accepted the books that replace this one.</summary>
     public DateTimeOffset? AcceptedAt { get; set; }

@@ -14,18 +14,38 @@ internal sealed class WarningLetters : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Add(new NoticeDetails(Notice.InvestmentWarning, ListAsync))
-        .Add(new NoticeDetails(Notice.LenderInConflict, ListAsync));
+        .Add(new NoticeDetails(Notice.LenderInConflict, ListAsync))
+        .Add(new NoticeDetails(Notice.LenderAtOtherHost, ListAsync))
+        .Add(new NoticeDetails(Notice.LenderChangedHost, ListChangesAsync));
+
+    private static (Gate Gate, Words T, Caller Caller) Open(GrowrNode node, NoticeReader reader)
+    {
+        var (gate, user) = (node.Get<Gate>(), reader.User);
+        return (gate, Words.Of(Translation.Find(Words.Catalog.In(user.Locale).Code)!),
+            gate.Placed(new(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "letter")));
+    }
+
+    private static Task<List<RemoteIntentView>> DealsAsync(Gate gate, Caller caller) =>
+        Lists.AllAsync<RemoteIntentView>(
+            after => gate.AskAsync(caller, new ListRemoteIntents { First = Paging.SizeMax, After = after }));
+
+    private static async Task<string> ListChangesAsync(GrowrNode node, NoticeReader reader)
+    {
+        var (gate, T, caller) = Open(node, reader);
+        var lines = from deal in (await DealsAsync(gate, caller)).DistinctBy(deal => deal.OrganizationDid)
+                    where deal.HostChangedAt is not null
+                    let at = deal.HostChangedAt!.Value.UtcDateTime
+                    orderby at descending
+                    select $"{Short(deal.Organization)}\n{T.HostChange(DateOnly.FromDateTime(at))}";
+        return string.Join("\n\n", lines).Replace('\u00a0', ' ');
+    }
 
     private static async Task<string> ListAsync(GrowrNode node, NoticeReader reader)
     {
-        var gate = node.Get<Gate>();
-        var user = reader.User;
-        var T = Words.Of(Translation.Find(Words.Catalog.In(user.Locale).Code)!);
-        var caller = gate.Placed(new(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "letter"));
+        var (gate, T, caller) = Open(node, reader);
         var here = await Lists.AllAsync<InvestorLedger>(
             after => gate.AskAsync(caller, new ListLedgers { First = Paging.SizeMax, After = after }));
-        var elsewhere = await Lists.AllAsync<RemoteIntentView>(
-            after => gate.AskAsync(caller, new ListRemoteIntents { First = Paging.SizeMax, After = after }));
+        var elsewhere = await DealsAsync(gate, caller);
         string?[] paragraphs =
         [
             .. here.Where(one => one.Move is null).Select(one => Paragraph(

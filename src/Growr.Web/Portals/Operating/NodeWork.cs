@@ -2,6 +2,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Backups;
 using Growr.Features.Core.Wording;
 using Growr.Features.Live;
+using Growr.Features.Network;
 using Growr.Features.Operating;
 using Growr.Features.Tenancy;
 using Growr.Web.Portals.Office.Waiting;
@@ -88,6 +89,11 @@ internal sealed class NodeWork(NodeStatus status)
 
     private async Task FindRequestsAsync(Visit visit, Words T)
     {
+        if (await visit.AskAsync(new GetNetworkStatus()) is { } network)
+            Items.AddRange(network.SecondListings.Where(one => !one.IsFormerHost && !one.IsBarred)
+                .Select(one => one.Organization)
+                .Union(network.WitnessedHosts.Where(one => one.HasOtherHost).Select(one => one.Organization))
+                .Select(name => new WorkItem(T["Check which host a lender has"], "node/network") { Note = name }));
         Organizations = await visit.AllAsync(new ListOrganizations());
         var admins = (await visit.AskAsync(new ListUnconfirmedAdmins { First = Paging.SizeMax })).Items()
             .ToLookup(admin => admin.Tenant);

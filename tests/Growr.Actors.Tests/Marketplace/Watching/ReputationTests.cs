@@ -2,6 +2,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Hosts;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Hypercore.Crypto;
@@ -55,11 +56,27 @@ public sealed class ReputationTests
     [Fact]
     public void Accepted_new_books_keep_a_warning_and_count_only_the_months_since()
     {
-        var lender = With([Perfect]) with { AcceptedAt = Now.AddMonths(24 - 40) };
+        var lender = With([Perfect]) with { AcceptedAt = Now.AddMonths(24 - 40), MonthsFrom = Now.AddMonths(24 - 40) };
         Assert.Equal(0, Reputation.Of(lender, Growing(24), Now).WitnessedMonths);
         var later = Reputation.Of(lender, Growing(36), Now);
         Assert.Equal((12, 50), (later.WitnessedMonths, later.Score));
         Assert.Equal([LenderWarning.FormerConflict], later.Warnings);
+        Assert.Equal(36, Reputation.Of(lender with { MonthsFrom = null }, Growing(36), Now).WitnessedMonths);
+    }
+
+    [Fact]
+    public void A_former_host_earns_no_months_by_writing_on_and_spoils_none_as_a_witness()
+    {
+        var (former, book) = (new Ed25519Signer(Lender), ListedBook.Of(Listed.Did, "loans", Stranger));
+        var moved = Listed with { Node = "new", Books = [book, Listed.Books[0] with { ClosedAt = 9 }] };
+        var hosts = LenderHosts.From(Listed, Now.AddYears(-5)).ChangeTo(moved, [], Now.AddMonths(11 - 40));
+        var spoiling = Cosignature.Sign(former, Listed.Did, [new(book.Key, 999, new('0', 64))], Now.AddYears(-4));
+
+        var record = Reputation.Of(With([Perfect]) with { Manifest = moved, Hosts = hosts },
+            [.. Growing(24), spoiling, Signed(30, 2, book: book.Key)], Now);
+
+        Assert.Equal(13, record.WitnessedMonths);
+        Assert.DoesNotContain(spoiling.Text, record.Cosignatures);
     }
 
     [Fact]

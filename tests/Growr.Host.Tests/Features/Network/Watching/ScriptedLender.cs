@@ -17,15 +17,25 @@ internal sealed class ScriptedLender(string name, string country = "KE")
 
     public string Did => field ??= _signer.Did();
 
-    public ScriptedBook Projects { get; } = new();
+    public ScriptedBook Projects { get; private init; } = new();
 
     public ScriptedBook Loans { get; set; } = new();
+
+    private long LoanBlocks => (long)Loans.Core.Head.LengthBlocks;
 
     /// <summary>The same organization after a move, with new books.</summary>
     public ScriptedLender Moved() => new(name, country)
     {
         _signer = _signer,
-        _closed = [.. _closed, ListedBook.Of(Did, "loans", Loans.Keys) with { ClosedAt = 0 }],
+        _closed = [.. _closed, ListedBook.Of(Did, "loans", Loans.Keys) with { ClosedAt = LoanBlocks }],
+    };
+
+    /// <summary>The same organization with another version of its loans, which begin again.</summary>
+    public ScriptedLender Forked() => new(name, country)
+    {
+        _signer = _signer,
+        Projects = Projects,
+        Loans = new(Loans.Keys),
     };
 
     /// <summary>Writes a project's row, of about the size of a real one.</summary>
@@ -72,6 +82,7 @@ internal sealed class ScriptedLender(string name, string country = "KE")
         Id = "lender",
         Name = name,
         Country = country,
+        MovedAt = _closed is [] ? null : 1_700_000_000,
         Books = [ListedBook.Of(Did, "projects", Projects.Keys), ListedBook.Of(Did, "loans", Loans.Keys), .. _closed],
     }.Sign(_signer).Text;
 }

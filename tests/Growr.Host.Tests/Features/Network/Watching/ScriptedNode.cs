@@ -3,6 +3,7 @@ using System.Text.Json;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
+using Growr.Features.Network;
 
 namespace Growr.Host.Tests.Features.Network.Watching;
 
@@ -21,6 +22,9 @@ internal sealed class ScriptedNode(LonePeer peer, TimeProvider clock) : IPeerCal
 
     public IReadOnlyList<string> Cosignatures { get; set; } = [];
 
+    /// <summary>The nodes that its directory marks as trusted.</summary>
+    public IReadOnlyList<string> Introduced { get; set; } = [];
+
     public static async Task<ScriptedNode> StartAsync(TimeProvider clock) =>
         new(await LonePeer.StartAsync(new(IPAddress.Loopback, 0)), clock);
 
@@ -38,14 +42,23 @@ internal sealed class ScriptedNode(LonePeer peer, TimeProvider clock) : IPeerCal
         }.Sign(_signer, clock.GetUtcNow(), _seq);
         _seq = manifest.Seq;
         foreach (var book in lenders.SelectMany(BooksOf)) peer.Share(book.Core);
+        var entries = Introduced.Select(id => new { id, seq = 1, trusted = true }).ToList();
         _answers = new()
         {
             ["hello"] = new { manifest = manifest.Text },
-            ["directory"] = new { entries = Array.Empty<string>(), cursor = "0:0", more = false },
+            ["directory"] = new { entries, cursor = $"0:{Introduced.Count}", more = false },
             ["organizations"] = new { manifests = texts },
             ["heads"] = new { organizations = Array.ConvertAll(lenders, HeadsOf) },
         };
         peer.Peers.AnswerWith(this);
+    }
+
+    /// <summary>Dials a node and makes one call, without a greeting.</summary>
+    public async Task<T> CallAsync<T>(DnsEndPoint at, string method, object request) where T : class
+    {
+        var stop = TestContext.Current.CancellationToken;
+        using var line = await peer.Peers.DialAsync(new IPEndPoint(IPAddress.Loopback, at.Port), stop);
+        return await line.CallAsync<T>(method, request, null, stop);
     }
 
     /// <summary>Takes no calls until it shows something again.</summary>

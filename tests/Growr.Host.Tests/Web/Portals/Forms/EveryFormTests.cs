@@ -3,6 +3,7 @@ using Growr.Host.Tests.Backup.Leaving;
 using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Network.Hosts;
 using Growr.Host.Tests.Features.Network.Partners;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Payments;
@@ -46,6 +47,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await LeavingPageTests.PlayAsync(walk);
         await GoingBackTests.PlayAsync(walk);
         await NewHostTests.PlayAsync(walk);
+        await LeavingLenderTests.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
         await CommitteePageTests.PlayAsync(walk);
         await OperatorPageTests.PlayAsync(walk);
