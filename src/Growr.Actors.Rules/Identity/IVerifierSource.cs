@@ -9,7 +9,10 @@ public interface IVerifierSource
 {
     Verifier Of(TenantId tenant);
 
-    /// <summary>The same issuers as one organization sees them: it also knows its names at former hosts.</summary>
+    /// <summary>
+    /// The same issuers as one organization sees them: it also knows its names at former hosts. The view keeps what it
+    /// learns from registers, so use one view to learn and to check, and for one request only.
+    /// </summary>
     IVerifierSource For(TenantId tenant) => this;
 
     /// <summary>Learns what the check of these takes from issuers elsewhere, those that the organization trusts or the criteria name. What cannot be had is missing in the check.</summary>

@@ -38,7 +38,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     public async Task<CommandReply> Submit(SubmitPresentation submitted)
     {
         var now = clock.GetUtcNow();
-        var verifier = verifiers.Of(submitted.EntityId.Tenant);
+        var known = verifiers.For(submitted.EntityId.Tenant);
+        var verifier = known.Of(submitted.EntityId.Tenant);
         var hash = HashOf(submitted.Presentations);
         var request = (submitted.Request ?? await Find(submitted.EntityId)) is { } found && found.For == (submitted.For ?? submitted.By) ? found : null;
         if (request?.UsedBy == submitted.CommandId && request.Result is { } earlier)
@@ -51,7 +52,7 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
         {
             AreAllKeysOwn = await AreAllKeysOwnAsync(submitted, request!.For),
         };
-        await verifiers.LearnAsync(submitted.EntityId.Tenant, submitted.Presentations, question.Criteria);
+        await known.LearnAsync(submitted.EntityId.Tenant, submitted.Presentations, question.Criteria);
         var (verdict, holder, reliesOn) = EligibilityCheck.RunFor(question, verifier.Environment);
         if (holder is { } key && submitted.Bind is { } bind && await bind(key) is { } taken)
         {
@@ -89,16 +90,17 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     {
         if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn } request) return null;
         var oldest = request.ExpiresAt - IdentityLimits.RequestLifetime - HandedList.Lag;
-        await verifiers.For(id.Tenant).LearnStatusAsync(reliesOn);
-        var environment = verifiers.Of(id.Tenant).Environment;
+        var known = verifiers.For(id.Tenant);
+        await known.LearnStatusAsync(reliesOn);
+        var environment = known.Of(id.Tenant).Environment;
         Refusal? unknown = null;
         foreach (var one in reliesOn)
         {
             var (value, _) = CredentialStatus.ValueOf(one.Issuer, one.Status, environment.StatusLists, environment.Dids, clock.GetUtcNow());
             // A peer's list from before the request does not show that a credential stands.
-            if (value is CredentialStatus.Valid or CredentialStatus.Superseded && verifiers.HandedAsOf(one) < oldest)
+            if (value is CredentialStatus.Valid or CredentialStatus.Superseded && known.HandedAsOf(one) < oldest)
                 value = null;
-            switch (value is null or CredentialStatus.Superseded ? await AnewAsync(id.Tenant, one) ?? value : value)
+            switch (value is null or CredentialStatus.Superseded ? await AnewAsync(known, one) ?? value : value)
             {
                 case null when !unproven.Any(check =>
                     check.Check == Checks.Status && (check.CredentialId ?? one.CredentialId) == one.CredentialId):
@@ -121,8 +123,8 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     }
 
     /// <summary>The status of the newest copy, if an organization of this node has issued it.</summary>
-    private async Task<int?> AnewAsync(TenantId asker, ReliedOnCredential replaced) =>
-        verifiers.For(asker).IssuerHere(replaced.Issuer) is { } issuer
+    private async Task<int?> AnewAsync(IVerifierSource known, ReliedOnCredential replaced) =>
+        known.IssuerHere(replaced.Issuer) is { } issuer
         && new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), StatusAddress.PlaceOf(replaced.Status))
             is var find
         && await _gateway.Query<IssuedPage>(find with { IsNewest = true }) is { Items: [var newest] }

@@ -32,7 +32,8 @@ internal sealed record CopyRecordToWallet(string Proof, string Pin, bool GivesUp
         // The first try has used up the nonce of the proof.
         if (record.Copy?.MadeBy == call.Command && DidKey.TryParse(record.Copy.Did, out var proven))
             return await ReissueAsync(call, opened, proven);
-        if (!GivesUp && WalletMoves.LossOf(opened, call.CanReissue) is { } loss)
+        if (!GivesUp
+            && WalletMoves.LossOf(opened, await call.Node.ReissuableAsync(id.Tenant, opened.Credentials)) is { } loss)
             throw new RefusedError(loss);
         var door = call.Get<AccountKeys>().Lookup("holder door", id.Key);
         return (await call.Get<AttemptLimits>().CountAsync<CopiedRecord>(
@@ -57,7 +58,7 @@ internal sealed record CopyRecordToWallet(string Proof, string Pin, bool GivesUp
     private static async Task<CopiedRecord> ReissueAsync(Call call, OpenRecord opened, VerificationKey key)
     {
         var copies = ImmutableArray.CreateBuilder<string>();
-        foreach (var held in opened.Credentials.Where(call.CanReissue))
+        foreach (var held in opened.Credentials.Where(await call.Node.ReissuableAsync(call.Tenant, opened.Credentials)))
             if (await call.ReissueAsync(held, key) is { } copy)
                 copies.Add(copy.Text);
         return new(DidKey.Format(key), copies.ToImmutable());

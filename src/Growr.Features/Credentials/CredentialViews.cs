@@ -46,9 +46,9 @@ internal sealed record NewCredential
 /// <param name="LocalStatus">Whether it counts, as far as this node knows.</param>
 internal sealed record CredentialView(string Id, string Category, string Type, string Issuer, DateTimeOffset IssuedAt, DateTimeOffset ExpiresAt, LocalStatus LocalStatus)
 {
-    public static CredentialView Of(HeldCredential held, Call call) =>
+    public static CredentialView Of(HeldCredential held, Call call, NodeVerifiers? known = null) =>
         new(held.Id, held.Category, held.Content.Type, held.Content.Issuer, held.Content.IssuedAt,
-            held.Content.ExpiresAt, StatusOf(held.Content, call.Node.Verifiers.For(call.Tenant), call.Now));
+            held.Content.ExpiresAt, StatusOf(held.Content, known ?? call.Node.Verifiers.For(call.Tenant), call.Now));
 
     private static LocalStatus StatusOf(PresentedCredential credential, NodeVerifiers known, DateTimeOffset now) =>
         now >= credential.ExpiresAt ? LocalStatus.Expired : known.StatusOf(credential, now) switch

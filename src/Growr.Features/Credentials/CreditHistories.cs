@@ -191,8 +191,9 @@ internal sealed class CreditHistories(
         using var opened = await node.Wallets.OpenAsync(record);
         if (opened is null) return;
         var now = node.Settings.Clock.GetUtcNow();
-        var known = opened.Credentials.LastOrDefault(held => held.Category == category
-            && node.CanReissue(record.Tenant, held) && held.Content.ExpiresAt > now
+        var ofKind = opened.Credentials.Where(held => held.Category == category).ToList();
+        var isOwn = await node.ReissuableAsync(record.Tenant, ofKind);
+        var known = ofKind.LastOrDefault(held => isOwn(held) && held.Content.ExpiresAt > now
             && JsonNode.DeepEquals(held.Content.CategoryClaims()["source"], claims["source"]));
         if (known is not null
             && told.All(name => known.Content.CategoryClaims()[name]?.ToJsonString() == claims[name]!.ToJsonString()))

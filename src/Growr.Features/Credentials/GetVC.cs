@@ -35,15 +35,16 @@ internal sealed record GetVC(string? Credential = null, string? Offer = null, st
             ?? await abroad.TakeUpAsync(id, Offer!, TransactionCode, new Ed25519Signer(opened.Holder));
         if (!HeldCredential.TryRead(text, out var held))
             throw new RefusedError(Malformed);
-        await node.Verifiers.For(call.Tenant).LearnKeyAsync(held.Content.KeyId);
-        if (node.Wallets.FaultOf(opened, held, node.Verifiers.For(call.Tenant)) is { } fault)
+        var verifiers = node.Verifiers.For(call.Tenant);
+        await verifiers.LearnSignersAsync([held]);
+        if (node.Wallets.FaultOf(opened, held, verifiers) is { } fault)
             throw new RefusedError(fault);
         var stored = await node.Wallets.StoreAsync(id, call.Command, call.User, held);
         // Nor does it wait for a record that was erased meanwhile.
         if (Offer is not null && stored is not Replies.Refused { Refusal.Code: not Codes.NotFound })
             abroad.Forget(id, Offer);
         stored.OrThrow();
-        return CredentialView.Of(held, call);
+        return CredentialView.Of(held, call, verifiers);
     }
 
     private static readonly Refusal Malformed =

@@ -42,10 +42,14 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
             .Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc")))
             .SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
         // What came in with a wallet's file nobody has checked yet.
-        var own = kept.Where(held => IsTrusted(held.Content) && KycIdentity.Of(held.Content).Count > 0).ToList();
-        await Task.WhenAll(own.Select(held => verifiers.LearnKeyAsync(held.Content.KeyId)));
-        return [.. (answer?.Presentations ?? []).Select(shown => shown.Read()?.Content).OfType<PresentedCredential>()
-            .Where(IsTrusted).Concat(own.Where(held => held.IsIssued(verifiers)).Select(held => held.Content))
+        var own = kept.Where(held => KycIdentity.Of(held.Content).Count > 0).ToList();
+        var shown = (answer?.Presentations ?? []).Select(one => one.Read()?.Content).OfType<PresentedCredential>()
+            .Where(one => KycIdentity.Of(one).Count > 0).ToList();
+        await verifiers.LearnNamesAsync(shown.Concat(own.Select(held => held.Content)).Select(one => one.Issuer));
+        own.RemoveAll(held => !IsTrusted(held.Content));
+        await verifiers.LearnSignersAsync(own);
+        return [.. shown.Where(IsTrusted)
+            .Concat(own.Where(held => held.IsIssued(verifiers)).Select(held => held.Content))
             .SelectMany(KycIdentity.Of).Select(identity => identities.HashOf(tenant, identity)).Distinct()];
 
         bool IsTrusted(PresentedCredential one) => named.Any(did => verifiers.AreOne(did, one.Issuer))

@@ -11,7 +11,8 @@ internal sealed record ListVC : Query<IReadOnlyList<CredentialView>>
     {
         await call.Get<CreditHistories>().TryUpdateAsync((await call.Get<Borrowers>().OwnAsync(call)).Id, isLook: true);
         using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
-        await call.Node.Verifiers.LearnAsync(call.Tenant, opened.Credentials);
-        return [.. opened.Credentials.Select(held => CredentialView.Of(held, call))];
+        var known = call.Node.Verifiers.For(call.Tenant);
+        await known.LearnAsync(call.Tenant, opened.Credentials);
+        return [.. opened.Credentials.Select(held => CredentialView.Of(held, call, known))];
     }
 }

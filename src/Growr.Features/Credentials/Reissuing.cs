@@ -12,12 +12,18 @@ namespace Growr.Features.Credentials;
 /// <summary>Issues an organization's credentials again for a holder's next key, and ends those of an old key.</summary>
 internal static class Reissuing
 {
-    public static bool CanReissue(this Call call, HeldCredential held) => call.Node.CanReissue(call.Tenant, held);
+    /// <summary>Tells which credentials of a record the organization can sign again: only those that it has issued.
+    /// </summary>
+    public static async Task<Func<HeldCredential, bool>> ReissuableAsync(
+        this GrowrNode node, TenantId tenant, IEnumerable<HeldCredential> credentials)
+    {
+        var verifiers = node.Verifiers.For(tenant);
+        await verifiers.LearnSignersAsync(credentials.Where(IsOwn));
+        return held => IsOwn(held) && held.IsIssued(verifiers);
 
-    // An organization signs again only what it has signed, and only for its own people, whose keys it knows.
-    public static bool CanReissue(this GrowrNode node, TenantId tenant, HeldCredential held) =>
-        held.Content.Status is not null && node.Identities.OrganizationOf(held.Content.Issuer, tenant) == tenant
-        && held.IsIssued(node.Verifiers.For(tenant));
+        bool IsOwn(HeldCredential held) =>
+            held.Content.Status is not null && node.Identities.OrganizationOf(held.Content.Issuer, tenant) == tenant;
+    }
 
     public static Task EndReplacedAsync(this Call call, HeldCredential held) =>
         call.Node.EndReplacedAsync(call.Tenant, call.User, held);

@@ -6,8 +6,8 @@ using Growr.Actors.Identity.Status;
 namespace Growr.Features.Credentials;
 
 /// <summary>
-/// Issues credentials again that name a former address of their organization, where other verifiers find neither its
-/// keys nor their status. The claims, the expiry date and a suspension stay.
+/// Issues credentials again that name a former address of their organization, or a key of a former host. Other
+/// verifiers would find neither their key nor their status. The claims, the expiry date and a suspension stay.
 /// </summary>
 internal static class RenamedCredentials
 {
@@ -16,10 +16,11 @@ internal static class RenamedCredentials
     {
         var tenant = record.Tenant;
         using var opened = node.Identities.WebNameOf(tenant) is null ? null : await node.Wallets.OpenAsync(record);
-        foreach (var held in opened?.Credentials ?? [])
-            if (held.Content.Status is { Uri: var uri }
-                && StatusAddress.Split(uri).FirstUri != node.StatusLists.UriOf(tenant) && node.CanReissue(tenant, held))
-                await ReplaceAsync(node, record, held, VerificationKey.Of(opened!.Holder.PublicKey));
+        var renamed = (opened?.Credentials ?? []).Where(held => held.Content.Status is { Uri: var uri }
+            && (StatusAddress.Split(uri).FirstUri != node.StatusLists.UriOf(tenant)
+                || node.Identities.IsExposed(tenant, held.Content.Issuer, held.Content.KeyId))).ToList();
+        foreach (var held in renamed.Where(await node.ReissuableAsync(tenant, renamed)))
+            await ReplaceAsync(node, record, held, VerificationKey.Of(opened!.Holder.PublicKey));
     }
 
     private static async Task ReplaceAsync(GrowrNode node, EntityId record, HeldCredential held, VerificationKey holder)

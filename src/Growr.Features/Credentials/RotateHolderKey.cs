@@ -21,15 +21,17 @@ internal sealed record RotateHolderKey(bool GivesUp = false) : Command<RecordOve
         else
             (await call.Get<AttemptLimits>().CountAsync(door, LockPolicy.Reissue, RotateAsync)).OrThrow();
         using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
-        foreach (var held in opened.Credentials.Where(call.CanReissue))
+        foreach (var held in opened.Credentials.Where(await call.Node.ReissuableAsync(id.Tenant, opened.Credentials)))
             await call.EndReplacedAsync(held);
         await call.EndCopiesAsync(record.Copy?.Did);
         return await call.OverviewAsync();
 
         async Task<Answer<bool>> RotateAsync()
         {
+            using var before = await call.Node.Wallets.OpenAsync(id);
+            var canReissue = await call.Node.ReissuableAsync(id.Tenant, before?.Credentials ?? []);
             (await call.Node.WalletMoves.RotateHolderAsync(
-                id, call.Command, call.User, GivesUp, call.CanReissue, call.ReissueAsync)).OrThrow();
+                id, call.Command, call.User, GivesUp, canReissue, call.ReissueAsync)).OrThrow();
             return true;
         }
     }

@@ -8,6 +8,7 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Checks whether a receipt was signed by the organization that it names, and shows its content. A receipt cannot show
 /// whether the money was paid back later. On the organization's node it is not valid once its entry was taken back.
+/// After an organization has moved, a receipt is valid only on a node that has its entry.
 /// </summary>
 [Anyone]
 internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
@@ -31,10 +32,18 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
         if (jws.KeyId?.Split('#')[0] != did || !jws.IsSignedBy(key))
             return ReceiptCheck.No("The receipt was not signed by the organization that it names.");
         // Money that counts again after a reorganization has another entry, with another receipt.
-        if (organization is not null && jws.Payload.Text("projectKey") is { } project && Ids.IsValid(project)
-            && await node.Funding.Find(organization.Id, new(project)) is { } account
-            && jws.Payload.Text("fundingKey") is { } entry
-            && account.Rows.Any(one => one.Status == FundingRowStatus.Reverted && one.Row.Key.Value == entry))
+        var entry = organization is not null && jws.Payload.Text("projectKey") is { } project && Ids.IsValid(project)
+            ? (await node.Funding.Find(organization.Id, new(project)))?.Rows
+                .FirstOrDefault(one => one.Row.Key.Value == jws.Payload.Text("fundingKey"))
+            : null;
+        var isHeld = entry?.Receipt == Receipt;
+        if (organization is null
+            ? await node.Get<IMovedIssuers>().FindAsync(did, asker: null) is not null
+            : organization.Move is not null && !isHeld)
+            return ReceiptCheck.No("The organization has moved, so only its present host can confirm this receipt.");
+        if (organization?.MovedAt is not null && !isHeld)
+            return ReceiptCheck.No("The organization has no entry for this receipt. A former host may have made it.");
+        if (entry?.Status == FundingRowStatus.Reverted)
             return ReceiptCheck.No("The payment of this receipt was reversed, so it is no longer valid.");
         return new ReceiptCheck(true, null, organization?.Name, JsonNode.Parse(jws.Payload.GetRawText())!.AsObject());
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Growr.Actors.Common;
 
 namespace Growr.Node.Custody;
@@ -23,6 +24,14 @@ internal static class OrganizationSeeds
         .. AccountKeys.Select(purpose => $"accounts/{tenant}/{purpose}"),
         .. Enumerable.Range(0, issuerKeys).Select(number => $"issuer/{tenant}/{number}"),
     ];
+
+    /// <summary>
+    /// The number of its first issuer key that no former host has; 0 if it was founded here. It follows the highest
+    /// seed that came along, because the former host has written the copy and may have added some.
+    /// </summary>
+    public static int FirstIssuerKeyOf(this KeyRing ring, TenantId tenant) => ring.SeedsOf(tenant)
+        .Where(name => name.StartsWith("issuer/", StringComparison.Ordinal))
+        .Select(name => int.Parse(name.Split('/')[^1], CultureInfo.InvariantCulture) + 1).DefaultIfEmpty().Max();
 
     /// <summary>
     /// The random seeds that have replaced its keys for texts, PINs and codes, oldest first. None is destroyed, because

@@ -22,11 +22,13 @@ internal sealed class IdentityEntities : IFeature
             on.Keys, on.Settings.PublicUrl, tenant => on.FindOrganization(tenant)?.MovedAt is not null)
         {
             HasMoved = tenant => on.MoveOf(tenant) is not null,
+            FirstKeyOf = tenant => on.PersonKeys.Ring.FirstIssuerKeyOf(tenant),
         })
         .Made(on => new NodeIssuers(on, on.Folder.Journal))
         .Made(on => new IssuersWeb(new OutsideWeb(on.Settings)))
         .Made(on => new NodeVerifiers(
-            on.Identities, new ForeignIssuers(on.Get<IssuersWeb>().Web, on.Settings.Clock), on.IsSandbox))
+            on.Identities, new ForeignIssuers(on.Get<IssuersWeb>().Web, on.Settings.Clock), on.IsSandbox,
+            asker => new(on, asker)))
         .Made(on => new StatusListKeeper(
             on.Router, on.Issuers.StatusPlaces, on.StatusBook, on.Settings.Clock, GrowrNode.Deadline)
         {

@@ -22,6 +22,9 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     /// <summary>An organization that has moved is a foreign issuer for its former neighbours.</summary>
     public required Func<TenantId, bool> HasMoved { private get; init; }
 
+    /// <summary>The number of an organization's first issuer key at this host. Former hosts have the others.</summary>
+    public required Func<TenantId, int> FirstKeyOf { get; init; }
+
     /// <summary>The key an organization verifies and signs papers with, which is its name.</summary>
     public ISigner KeyOf(TenantId tenant) =>
         new Ed25519Signer(keys.Writer($"did/{tenant}").KeyPair, _names.GetValueOrDefault(tenant)?.KeyId);
@@ -30,7 +33,7 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     public ISigner IssuerOf(TenantId tenant, DateTimeOffset at)
     {
         if (WebNameOf(tenant) is not { } did) return KeyOf(tenant);
-        var number = RetiredAt(tenant).Count(end => end <= at);
+        var number = Math.Max(RetiredAt(tenant).Count(end => end <= at), FirstKeyOf(tenant));
         return new Ed25519Signer(keys.Writer(KeyName(tenant, number)).KeyPair, MethodId(did, number));
     }
 
@@ -83,10 +86,21 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
             || !_retiredAt.ContainsKey(tenant))
             return null;
         var retired = RetiredAt(tenant);
-        var listed = Enumerable.Range(0, retired.Length + 1).TakeLast(IdentityLimits.IssuerKeysMax);
+        var listed = KeyNumbersOf(tenant).Where(number => number >= FirstKeyOf(tenant));
         return new DidDocument(did, [.. listed.Select(number =>
             new VerificationMethod(MethodId(did, number), VerificationKey.Of(keys.Writer(KeyName(tenant, number)).KeyPair.PublicKey), number < retired.Length ? After(retired[number]) : null, IsForAssertions: true))]);
     }
+
+    /// <summary>Whether a former host could have signed in an organization's name with a key.</summary>
+    public bool IsExposed(TenantId tenant, string issuer, string keyId) =>
+        FirstKeyOf(tenant) > 0 && Resolve(issuer, tenant)?.Methods.Any(one => one.Id == keyId) != true;
+
+    /// <summary>All keys with which an organization has signed credentials, each as a did:key.</summary>
+    public ImmutableArray<string> KeysOf(TenantId tenant) =>
+    [
+        KeyOf(tenant).Did(),
+        .. KeyNumbersOf(tenant).Select(number => new Ed25519Signer(keys.Writer(KeyName(tenant, number)).KeyPair).Did()),
+    ];
 
     /// <summary>The key that signs the node's manifest. Other nodes know it by the did:key of this.</summary>
     public static ISigner KeyOfNode(KeyStore keys) => new Ed25519Signer(keys.Writer("node-did").KeyPair);
@@ -98,6 +112,9 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
 
     private string? WebName(params ReadOnlySpan<string> below) =>
         publicUrl != NodeSettings.PublicUrlDefault && DidWeb.TryName(new Uri(publicUrl), out var did, below) ? did : null;
+
+    private IEnumerable<int> KeyNumbersOf(TenantId tenant) => Enumerable
+        .Range(0, Math.Max(RetiredAt(tenant).Length, FirstKeyOf(tenant)) + 1).TakeLast(IdentityLimits.IssuerKeysMax);
 
     private ImmutableArray<DateTimeOffset> RetiredAt(TenantId tenant) => _retiredAt.GetValueOrDefault(tenant, []);
 

@@ -51,7 +51,10 @@ internal sealed class NodeIssuers(GrowrNode node, Database database)
     /// <summary>Gives an organization another key; when it returns, its document and its lists use it.</summary>
     public async Task<CommandReply> RotateKeyAsync(TenantId tenant, CommandId command, ActorId by)
     {
-        var reply = await node.Entities.Send(new IssuerCommands.RotateKey(IssuingGateway.IdOf(tenant), command, by));
+        var reply = await node.Entities.Send(new IssuerCommands.RotateKey(IssuingGateway.IdOf(tenant), command, by)
+        {
+            FirstKey = node.Identities.FirstKeyOf(tenant),
+        });
         // Without an answer there may be a new key, too. What the retired one signs would fail after the next start.
         if (reply is not Replies.Refused { Refusal.Code: not Codes.Timeout })
             await UntilAnswered.DoAsync(() => AskForKeysAsync(tenant), node.Stopping);

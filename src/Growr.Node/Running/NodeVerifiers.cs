@@ -26,12 +26,18 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     private readonly ConcurrentDictionary<string, string> _statusLists = new();
     private StatusListKeeper? _own;
     private NodeIssuers? _shared;
-    private TenantId? _asker;
+    private RegisterView? _registers;
 
     private readonly Func<TenantId, bool> _isSandbox;
+    private readonly Func<TenantId, RegisterView> _newView;
 
-    internal NodeVerifiers(IssuerIdentities identities, ForeignIssuers foreign, Func<TenantId, bool> isSandbox) =>
-        (_identities, _foreign, _isSandbox) = (identities, foreign, isSandbox);
+    internal NodeVerifiers(
+        IssuerIdentities identities, ForeignIssuers foreign, Func<TenantId, bool> isSandbox,
+        Func<TenantId, RegisterView> newView) =>
+        (_identities, _foreign, _isSandbox, _newView) = (identities, foreign, isSandbox, newView);
+
+    private RegisterView Registers =>
+        _registers ?? throw new InvalidOperationException("Only the view of an organization learns from registers.");
 
     /// <summary>What is known of issuers on other nodes.</summary>
     internal ForeignIssuers Foreign => _foreign;
@@ -62,8 +68,9 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     /// <inheritdoc cref="IVerifierSource.For"/>
     public NodeVerifiers For(TenantId tenant)
     {
+        if (_registers?.Asker == tenant) return this;
         var view = (NodeVerifiers)MemberwiseClone();
-        view._asker = tenant;
+        view._registers = _newView(tenant);
         return view;
     }
 
@@ -84,11 +91,27 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     internal Task LearnAsync(TenantId tenant, IEnumerable<HeldCredential> held) =>
         LearnAsync(tenant, held.Select(one => ParsedCredential.Of(one.Text)), []);
 
-    private Task LearnAsync(TenantId tenant, IEnumerable<ParsedCredential?> credentials, IEnumerable<string> issuers)
+    /// <summary>Learns what tells whether their issuers have issued some credentials: keys, or a register.</summary>
+    internal async Task LearnSignersAsync(IEnumerable<HeldCredential> held)
     {
+        var sought = held.Select(one => RegisterView.Sought.Of(ParsedCredential.Of(one.Text)!, one)).ToList();
+        await Registers.LearnAsync(sought);
+        await Task.WhenAll(sought.Where(one => Registers.Of(one.Signed!) is null)
+            .Select(one => LearnKeyAsync(one.Whole!.Content.KeyId)));
+    }
+
+    /// <summary>Afterwards <see cref="AreOne"/> knows whether these are names of lenders that have moved.</summary>
+    internal Task LearnNamesAsync(IEnumerable<string> issuers) => Registers.LearnNamesAsync(issuers);
+
+    private async Task LearnAsync(
+        TenantId tenant, IEnumerable<ParsedCredential?> credentials, IEnumerable<string> issuers)
+    {
+        var parsed = credentials.Where(one => one?.Content is not null).OfType<ParsedCredential>().ToList();
+        await Registers.LearnAsync(parsed.ConvertAll(one => RegisterView.Sought.Of(one)));
         var wanted = RegistryOf(tenant).Issuers.Select(issuer => issuer.Did).Concat(issuers)
-            .Where(did => _identities.OrganizationOf(did, tenant) is null).ToHashSet();
-        return wanted.Count == 0 ? Task.CompletedTask : Task.WhenAll(credentials.Select(one => _foreign.LearnAsync(one, wanted.Contains, _statusLists.ContainsKey)));
+            .Where(did => IssuerHere(did) is null).Select(LenderOf).ToHashSet();
+        await Task.WhenAll(parsed.Where(one => wanted.Count > 0 && Registers.Of(one.IssuerJwt) is null)
+            .Select(one => _foreign.LearnAsync(one, did => wanted.Contains(LenderOf(did)), _statusLists.ContainsKey)));
     }
 
     /// <summary>What is known of how a credential stands, as its issuer's list has it; null for nothing.</summary>
@@ -96,29 +119,39 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
         credential.Status is { } status ? CredentialStatus.ValueOf(credential.Issuer, status, this, this, now).Value : null;
 
     /// <inheritdoc/>
-    public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown
-        .Where(one => IssuerHere(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
-        .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer))
-        // Money is about to leave, and news of a revocation may be on its way.
-        .Append(_shared?.LearnAsync([.. shown.Select(one => IssuerHere(one.Issuer)).OfType<TenantId>()])
-            ?? Task.CompletedTask));
+    public async Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown)
+    {
+        await Registers.LearnAsync([.. shown.Select(one => new RegisterView.Sought(one.Issuer, one.Status))]);
+        await Task.WhenAll(shown
+            .Where(one => IssuerHere(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri)
+                && Registers.Of(one.Issuer, one.Status) is null)
+            .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer))
+            // Money is about to leave, and news of a revocation may be on its way.
+            .Append(_shared?.LearnAsync([.. shown.Select(one => IssuerHere(one.Issuer)).OfType<TenantId>()])
+                ?? Task.CompletedTask));
+    }
 
     /// <inheritdoc/>
-    public DateTimeOffset? HandedAsOf(ReliedOnCredential shown) => _foreign.HandedAsOf(shown.Status.Uri, shown.Issuer);
+    public DateTimeOffset? HandedAsOf(ReliedOnCredential shown) =>
+        _registers?.Of(shown.Issuer, shown.Status) is null ? _foreign.HandedAsOf(shown.Status.Uri, shown.Issuer) : null;
 
     /// <inheritdoc/>
-    public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did, _asker);
+    public TenantId? IssuerHere(string did) => _identities.OrganizationOf(LenderOf(did), _registers?.Asker);
 
     /// <summary>Learns a key that stands in something of somebody else's; that of a did:key is in its name.</summary>
     internal Task LearnKeyAsync(string keyId) =>
         IssuerHere(keyId.Split('#')[0]) is null ? _foreign.LearnKeyAsync(keyId) : Task.CompletedTask;
 
     /// <inheritdoc/>
-    public DidDocument? Resolve(string did) => _identities.Resolve(did, _asker) ?? _foreign.Resolve(did);
+    public DidDocument? Resolve(string did) => _identities.Resolve(did, _registers?.Asker) ?? _foreign.Resolve(did);
 
     /// <inheritdoc/>
     public bool AreOne(string did, string other) =>
-        did == other || IssuerHere(did) is { } own && IssuerHere(other) == own;
+        LenderOf(did) == LenderOf(other) || IssuerHere(did) is { } own && IssuerHere(other) == own;
+
+    RegisterPart? IDidResolver.RegisterOf(Jws credential) => _registers?.Of(credential);
+
+    RegisterPart? IStatusListSource.RegisterOf(string issuer, StatusReference status) => _registers?.Of(issuer, status);
 
     string? IStatusListSource.Find(string uri) => _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri);
 
@@ -130,6 +163,8 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     // Credentials of this node's organizations stand as their index says, also those that name a place where the node was reached before.
     StatusList? IStatusListSource.FindInBook(string uri, string issuer) =>
         IssuerHere(issuer) is { } own ? _own?.ListOf(own, StatusAddress.Split(uri).List) : null;
+
+    private string LenderOf(string did) => _registers?.LenderOf(did) ?? did;
 
     private TrustRegistry RegistryOf(TenantId tenant) => new(
     [

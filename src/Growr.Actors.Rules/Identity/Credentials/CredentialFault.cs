@@ -31,6 +31,9 @@ public enum CredentialFault
 
     /// <summary>A sandbox issued it to try things out, and is not the one who asks.</summary>
     Sandbox,
+
+    /// <summary>Its issuer has moved, and the register at its present host does not have it.</summary>
+    NotIssued,
 }
 
 /// <summary>A fault, and for claims outside the schema the path at fault. Never holds a claim's value.</summary>

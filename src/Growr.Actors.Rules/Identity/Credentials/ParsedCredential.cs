@@ -15,11 +15,11 @@ public sealed class ParsedCredential
     public PresentedCredential? Content =>
         field ??= CredentialReader.TryReadWithAnyHolder(IssuerJwt, Disclosed.Claims, out var read) ? read : null;
 
+    public Jws IssuerJwt { get; }
+
     internal string Text { get; }
 
     internal SdJwtText Parts { get; }
-
-    internal Jws IssuerJwt { get; }
 
     internal DisclosedPayload Disclosed => field ??= DisclosedPayload.Rebuild(IssuerJwt.Payload, Parts.Disclosures);
 

@@ -14,11 +14,10 @@ namespace Growr.Actors.Identity.Credentials;
 /// </summary>
 public sealed class SdJwtIssuer
 {
-    private readonly ISigner _issuer;
     private readonly ISaltSource _salts;
     private readonly List<Disclosure> _disclosures = [];
 
-    private SdJwtIssuer(ISigner issuer, ISaltSource salts) => (_issuer, _salts) = (issuer, salts);
+    private SdJwtIssuer(ISaltSource salts) => _salts = salts;
 
     /// <summary>Issues, or says with code VALIDATION which claims do not fit the category.</summary>
     public static bool TryIssue(CredentialOrder order, ISigner issuer, ISaltSource salts, out string credential, out Refusal refusal)
@@ -29,9 +28,24 @@ public sealed class SdJwtIssuer
         if (!faults.IsEmpty)
             refusal = Decision.Refuse(Codes.Validation, "These claims do not fit the category. Fix the problems "
                 + "listed under reasons.", [.. faults]);
-        else credential = new SdJwtIssuer(issuer, salts).Issue(order);
+        else credential = new SdJwtIssuer(salts).Issue(order, issuer);
         return faults.IsEmpty;
     }
+
+    /// <summary>A hash of hidden claims, which can be checked however few of them are shown.</summary>
+    public static string DigestOf(JsonObject claims, ISaltSource salts) =>
+        DigestOf(new SdJwtIssuer(salts).WithHidden([], claims));
+
+    /// <summary>The same for a signed payload. It covers any claim that was added in the clear.</summary>
+    internal static string DigestOf(JsonElement payload)
+    {
+        var claims = JsonObject.Create(payload)!;
+        foreach (var name in (string[])["iss", "iat", "nbf", "exp", "vct", "cnf", "status"]) claims.Remove(name);
+        return DigestOf(claims);
+    }
+
+    private static string DigestOf(JsonObject hidden) =>
+        Base64UrlText.Encode(SHA256.HashData(Encoding.UTF8.GetBytes(Jws.Compact(hidden))));
 
     private static ImmutableArray<string> FaultsOf(CredentialOrder order)
     {
@@ -39,15 +53,13 @@ public sealed class SdJwtIssuer
         return order.ExpiresAt > order.IssuedAt ? faults : faults.Add("exp");
     }
 
-    private string Issue(CredentialOrder order)
+    private string Issue(CredentialOrder order, ISigner issuer)
     {
-        var digests = Hide(order.Claims);
-        while (digests.Count < order.Claims.Count + DecoysMin || digests.Count % DigestsMultiple != 0) digests.Add(Decoy());
-        var header = new JsonObject { ["alg"] = _issuer.Algorithm, ["typ"] = "dc+sd-jwt", ["kid"] = _issuer.KeyId };
+        var header = new JsonObject { ["alg"] = issuer.Algorithm, ["typ"] = "dc+sd-jwt", ["kid"] = issuer.KeyId };
         if (order.IsSandbox) SandboxMark.Put(header);
         var payload = new JsonObject
         {
-            ["iss"] = _issuer.Did(),
+            ["iss"] = issuer.Did(),
             ["iat"] = order.IssuedAt.ToUnixTimeSeconds(),
             ["nbf"] = order.IssuedAt.ToUnixTimeSeconds(),
             ["exp"] = order.ExpiresAt.ToUnixTimeSeconds(),
@@ -56,9 +68,17 @@ public sealed class SdJwtIssuer
         };
         if (order.Status is { } status)
             payload["status"] = new JsonObject { ["status_list"] = new JsonObject { ["idx"] = status.Index, ["uri"] = status.Uri } };
+        var signed = Jws.Sign(header, WithHidden(payload, order.Claims), issuer);
+        return new SdJwtText(signed, [.. _disclosures.Select(d => d.Encoded)], "").ToString();
+    }
+
+    private JsonObject WithHidden(JsonObject payload, JsonObject claims)
+    {
+        var digests = Hide(claims);
+        while (digests.Count < claims.Count + DecoysMin || digests.Count % DigestsMultiple != 0) digests.Add(Decoy());
         payload["_sd"] = Sorted(digests);
         payload["_sd_alg"] = "sha-256";
-        return new SdJwtText(Jws.Sign(header, payload, _issuer), [.. _disclosures.Select(d => d.Encoded)], "").ToString();
+        return payload;
     }
 
     private List<string> Hide(JsonObject claims) => [.. claims.Select(claim => Add(Disclosure.OfClaim(NextSalt(), claim.Key, Inner(claim.Key, claim.Value!))))];

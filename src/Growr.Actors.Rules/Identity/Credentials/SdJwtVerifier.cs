@@ -49,6 +49,7 @@ public static class SdJwtVerifier
     internal static CredentialFault? IssuerFaultOf(Jws jws, IDidResolver resolver)
     {
         if (jws.Payload.Text("iss") is not { Length: <= IdentityLimits.DidCharsMax } issuer || jws.KeyOf(issuer) is not { } keyId) return CredentialFault.IssuerIsNotSigner;
+        if (resolver.RegisterOf(jws) is { } register) return register.FaultOf(jws);
         // A key that was retired later still vouches for what it signed before.
         // Without a time of its own only a key that has no end does.
         var signedAt = CredentialReader.TryTime(jws.Payload, "iat", out var time) || CredentialReader.TryTime(jws.Payload, "nbf", out time) ? time : DateTimeOffset.MaxValue;

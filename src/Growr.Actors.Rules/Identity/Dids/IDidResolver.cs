@@ -1,3 +1,6 @@
+using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Jose;
+
 namespace Growr.Actors.Identity.Dids;
 
 /// <summary>Finds the keys of a DID without waiting: documents from the network are fetched and kept by someone else.</summary>
@@ -8,4 +11,7 @@ public interface IDidResolver
 
     /// <summary>Whether two DIDs are names of one.</summary>
     bool AreOne(string did, string other) => did == other;
+
+    /// <summary>The register that decides on a credential which a former host could have signed; else null.</summary>
+    RegisterPart? RegisterOf(Jws credential) => null;
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Rules;
 using Growr.Actors.Identity.Status;
@@ -104,8 +105,16 @@ public sealed class EligibilityCheck
     }
 
     // Not by their text: the same credential may be shown with other claims, and under another signature of the same kind.
-    private static bool IsSame(PresentedSet.Item one, PresentedSet.Item other) =>
-        one.Verification.Credential is { } first && other.Verification.Credential is { } second && first.Issuer == second.Issuer && first.Status == second.Status;
+    private bool IsSame(PresentedSet.Item one, PresentedSet.Item other) =>
+        one.Verification.Credential is { } first && other.Verification.Credential is { } second
+        && (first.Issuer == second.Issuer && first.Status == second.Status
+            || IsCopy(first, second) || IsCopy(second, first));
+
+    // A former host can sign a real credential again, under another name of its issuer or another address.
+    private bool IsCopy(PresentedCredential copy, PresentedCredential real) =>
+        copy.Status is { } status && _environment.StatusLists.RegisterOf(copy.Issuer, status) is not null
+        && _environment.Dids.AreOne(copy.Issuer, real.Issuer)
+        && StatusAddress.TryPlace(real.Status, out var place) && StatusAddress.PlaceOf(status) == place;
 
     private void CheckHolder(PresentedSet.Item item)
     {

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Identity.Schemas;
 
 namespace Growr.Actors.Identity.Issuing;
 
@@ -37,15 +39,33 @@ internal sealed record IssuedCredentials
         return [.. numbers.Order(StringComparer.Ordinal).Select(number => ByNumber[number].Credential)];
     }
 
-    public IssuedCredentials Add(string? subject, IssuedCredential credential)
+    /// <summary>The part of the register that has a place, or that place alone.</summary>
+    public RegisterPart PartWith(int place, bool isSingle, StatusMarks marks)
     {
+        var width = isSingle ? 1 : RegisterPart.WidthFor(Count);
+        var from = place - place % width;
+        // The places are sorted as text, so the shorter of two whole walks is taken.
+        var numbers = Count < width
+            ? NumberByPlace.Where(one => int.Parse(one.Key, CultureInfo.InvariantCulture) / width == place / width)
+                .Select(one => one.Value)
+            : Enumerable.Range(from, width).Select(one => NumberByPlace.GetValueOrDefault(one)).OfType<string>();
+        var entries = numbers.Select(number => ByNumber[number]).ToList();
+        return new(width, [.. entries.Select(one => one.Registered(marks))])
+        {
+            Content = isSingle && entries is [{ ContentTag: { } tag } only] ? new(only.Credential.Id, tag) : null,
+        };
+    }
+
+    public IssuedCredentials Add(IssuerEvents.CredentialIssued issued, IssuedCredential credential)
+    {
+        var tag = issued.ClaimsDigest is null ? issued.ContentTag : null;
         var number = $"{Count:D9}";
         var before = credential.Replaces is not { } old ? ByNumber
             : Changed(old, entry => entry with { ReplacedBy = entry.ReplacedBy.Add(number) });
         return new()
         {
             Count = Count + 1,
-            ByNumber = before.SetItem(number, new Entry(credential, subject, [])),
+            ByNumber = before.SetItem(number, new Entry(credential, issued.SubjectTag, [], issued.ClaimsDigest, tag)),
             NumberById = NumberById.SetItem(credential.Id, number),
             NumberByPlace = NumberByPlace.SetItem(credential.StatusIndex, number),
         };
@@ -59,5 +79,16 @@ internal sealed record IssuedCredentials
 
     private IssuedCredential? Numbered(string? number) => number is null ? null : ByNumber[number].Credential;
 
-    private sealed record Entry(IssuedCredential Credential, string? Subject, ImmutableArray<string> ReplacedBy);
+    private sealed record Entry(
+        IssuedCredential Credential, string? Subject, ImmutableArray<string> ReplacedBy, string? ClaimsDigest,
+        string? ContentTag)
+    {
+        public RegisterEntry Registered(StatusMarks marks)
+        {
+            var (_, category, holder, place, from, until, _, _) = Credential;
+            var mark = RegisterEntry.MarkOf(
+                place, CredentialCategory.VctOf(category), holder, from, until, ClaimsDigest);
+            return new(place, mark, marks.ValueAt(place));
+        }
+    }
 }

@@ -52,7 +52,8 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerCommands.RotateKey when new IssuerKeys(KeysRetiredAt).LeftAt(meta.At) == 0 =>
             Refuse(Codes.LimitExceeded, $"This issuer has used {IdentityLimits.IssuerKeysMax} keys within five years. "
                 + $"It can have another one when the oldest of them has been out of use for five years."),
-        IssuerCommands.RotateKey => Accept<IIssuerEvent>(new IssuerEvents.KeyRotated(meta)),
+        IssuerCommands.RotateKey rotate => Accept([.. Enumerable.Repeat<IIssuerEvent>(
+            new IssuerEvents.KeyRotated(meta), 1 + Math.Max(0, rotate.FirstKey - KeysRetiredAt.Length))]),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -61,7 +62,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerEvents.CredentialIssued issued => this with
         {
             About = issued.SubjectTag is { } subject ? About.SetItem(subject, About.GetValueOrDefault(subject, []).Add(issued.CredentialId)) : About,
-            Credentials = Credentials.Add(issued.SubjectTag, new IssuedCredential(
+            Credentials = Credentials.Add(issued, new IssuedCredential(
                 issued.CredentialId, issued.Category, issued.HolderThumbprint,
                 issued.StatusIndex, issued.Replaces is { } old ? Credentials[old].IssuedAt : issued.Meta.At, issued.ExpiresAt, CredentialState.Valid) { Replaces = issued.Replaces }),
         },
@@ -92,6 +93,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerQueries.ListIssued list => PageOf(list),
         IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found
             ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
+        IssuerQueries.GetRegister find => Credentials.PartWith(find.Place, find.IsSingle, Marks),
         IssuerQueries.GetOffers =>
             new CategoryOffers([.. CredentialCategory.Offered.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
@@ -132,7 +134,12 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
                 + "one instead.");
         var place = FreePlace(reserve.IndexFrom);
         var issued = new IssuerEvents.CredentialIssued(meta, reserve.CredentialId, reserve.Category, reserve.HolderThumbprint,
-            reserve.ContentTag, place, old?.ExpiresAt ?? meta.At.AddMonths(reserve.ValidityMonths)) { Replaces = old?.Id, SubjectTag = old is null ? reserve.SubjectTag : Credentials.SubjectOf(old.Id) ?? reserve.SubjectTag };
+            reserve.ContentTag, place, old?.ExpiresAt ?? meta.At.AddMonths(reserve.ValidityMonths))
+        {
+            Replaces = old?.Id,
+            SubjectTag = old is null ? reserve.SubjectTag : Credentials.SubjectOf(old.Id) ?? reserve.SubjectTag,
+            ClaimsDigest = reserve.ClaimsDigest,
+        };
         List<IIssuerEvent> events = StatusAddress.ListOf(place) < Marks.ListCount
             ? [issued]
             : [new IssuerEvents.StatusListOpened(meta), issued];

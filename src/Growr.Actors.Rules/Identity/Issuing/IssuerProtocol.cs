@@ -111,6 +111,11 @@ public static class IssuerCommands
 
         /// <summary>Keyed hash of person, kind and what it is about: what has the same is said anew. Null for what nothing says anew. What is issued in place of another keeps that one's.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? SubjectTag { get; init; }
+
+        /// <summary>A hash of the hidden claims as they are signed, for the <see cref="RegisterPart"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ClaimsDigest { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { ClaimsDigest = null };
     }
 
     /// <summary>Ends what was issued before a credential about the same; the holder has this one by now. Without a credential all of it ends. Answered with <see cref="IssuerReplies.Ended"/>.</summary>
@@ -133,7 +138,13 @@ public static class IssuerCommands
     public sealed record DeclineWish(EntityId EntityId, CommandId CommandId, ActorId By, string WishId) : IIssuerCommand;
 
     /// <summary>From now on the issuer signs with its next key; what it signed before stays good.</summary>
-    public sealed record RotateKey(EntityId EntityId, CommandId CommandId, ActorId By) : IIssuerCommand;
+    public sealed record RotateKey(EntityId EntityId, CommandId CommandId, ActorId By) : IIssuerCommand
+    {
+        /// <summary>The number of its first key at this host. A move has retired the earlier ones.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int FirstKey { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { FirstKey = 0 };
+    }
 }
 
 public interface IIssuerEvent : IDomainEvent;
@@ -148,6 +159,9 @@ public static class IssuerEvents
 
         /// <summary>As in <see cref="IssuerCommands.ReserveCredential"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? SubjectTag { get; init; }
+
+        /// <summary>As in <see cref="IssuerCommands.ReserveCredential"/>; null in events of 1.x.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ClaimsDigest { get; init; }
     }
 
     public sealed record CredentialStateSet(EventMeta Meta, string CredentialId, int StatusIndex, CredentialState State, StatusReason Reason)
@@ -203,6 +217,9 @@ public static class IssuerQueries
         /// <summary>Whether the one is meant that was issued last in its place, under the key that its holder has now.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsNewest { get; init; }
     }
+
+    /// <summary>The <see cref="RegisterPart"/> that has a place, or that place alone.</summary>
+    public sealed record GetRegister(EntityId EntityId, int Place, bool IsSingle) : IEntityQuery;
 
     /// <summary>Of all nine kinds; answered with <see cref="CategoryOffers"/>.</summary>
     public sealed record GetOffers(EntityId EntityId) : IEntityQuery;

@@ -27,6 +27,8 @@ public static class IssuerWire
         new("issuers.list-issued", typeof(IssuerQueries.ListIssued)),
         new("issuers.get-status-entries", typeof(IssuerQueries.GetStatusEntries)),
         new("issuers.get-issued-at", typeof(IssuerQueries.GetIssuedAt)),
+        new("issuers.get-register", typeof(IssuerQueries.GetRegister)),
+        new("issuers.register", typeof(RegisterPart)),
         new("issuers.get-wishes", typeof(IssuerQueries.GetWishes)),
         new("issuers.wishes", typeof(CredentialWishes)),
         new("issuers.get-keys", typeof(IssuerQueries.GetKeys)),

@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
@@ -32,6 +34,22 @@ public sealed record HeldCredential(string Id, string Text, PresentedCredential 
     /// <summary>Whether the issuer it names has signed it. What comes in with a wallet's file may say anything.</summary>
     public bool IsIssued(IDidResolver resolver) =>
         SdJwtText.TrySplit(Text, out var parts) && Jws.TryParse(parts.IssuerJwt, IdentityLimits.PresentationCharsMax, out var jws, takesSandbox: true) && SdJwtVerifier.IssuerFaultOf(jws, resolver) is null;
+
+    /// <summary>Its claims in the order in which they were issued, which is that of their disclosures.</summary>
+    public JsonObject ClaimsAsIssued()
+    {
+        var parsed = ParsedCredential.Of(Text)!;
+        var order = parsed.Disclosed.Places.OrderBy(one => parsed.Parts.Disclosures.IndexOf(one.Disclosure.Encoded))
+            .Select(one => one.Path.Names).ToList();
+        return Ordered(Content.CategoryClaims(), []);
+
+        JsonObject Ordered(JsonObject claims, ImmutableArray<string?> above) => new(
+            from claim in claims
+            let path = above.Add(claim.Key)
+            orderby order.FindIndex(names => names.SequenceEqual(path))
+            select KeyValuePair.Create(
+                claim.Key, claim.Value is JsonObject inner ? Ordered(inner, path) : claim.Value?.DeepClone()));
+    }
 
     public override string ToString() => $"{Category} {Id}";
 }

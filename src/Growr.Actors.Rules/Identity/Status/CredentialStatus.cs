@@ -32,6 +32,8 @@ public static class CredentialStatus
     /// <summary>What the issuer's list says at a place; null, and why, where no list that can be believed says it.</summary>
     public static (int? Value, string? Missing) ValueOf(string issuer, StatusReference status, IStatusListSource lists, IDidResolver resolver, DateTimeOffset now)
     {
+        if (lists.RegisterOf(issuer, status) is { } register)
+            return register.ValueOf(status) is { } entered ? (entered, null) : (null, "ListUnavailable");
         var token = lists.Find(status.Uri, issuer);
         if (token is null || !StatusListToken.TryVerify(token, status.Uri, issuer, now, resolver, out var list))
         {

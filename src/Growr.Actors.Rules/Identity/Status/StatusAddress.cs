@@ -24,6 +24,15 @@ public static class StatusAddress
     public static int PlaceOf(StatusReference status) =>
         Split(status.Uri).List * IdentityLimits.StatusEntries + (int)status.Index;
 
+    /// <summary>The same for one that anybody may have signed; false if no list has such a place.</summary>
+    public static bool TryPlace(StatusReference? status, out int place)
+    {
+        var exists = status is { Index: >= 0 and < IdentityLimits.StatusEntries }
+            && Split(status.Uri).List < int.MaxValue / IdentityLimits.StatusEntries;
+        place = exists ? PlaceOf(status!) : 0;
+        return exists;
+    }
+
     /// <summary>Any other address counts as that of a first list.</summary>
     public static (string FirstUri, int List) Split(string uri) =>
         uri[(uri.LastIndexOf('/') + 1)..].Split('-') is ["1" or "2", [not '0', ..] digits]

@@ -14,13 +14,23 @@ namespace Growr.Actors.Marketplace.Partners;
 /// <param name="Action">The name of the method.</param>
 /// <param name="Arguments">Those of the method.</param>
 /// <param name="Peer">The caller's key on the connection; null within one node.</param>
+/// <param name="Host">Its node's word that the key is its own. A cluster's manifest does not list every member.</param>
 public sealed record PartnerCall(
     [property: JsonPropertyName("iss")] string Asker, [property: JsonPropertyName("aud")] string Organization,
-    string Action, PartnerArguments Arguments, PublicKey? Peer = null)
+    string Action, PartnerArguments Arguments, PublicKey? Peer = null, string? Host = null)
 {
     public const string Present = "present", Debts = "debts";
 
     public string Sign(ISigner signer) => SignedForm.Sign(InvestCall.Type, this, signer);
+
+    /// <summary>The same call on a connection of a node.</summary>
+    public PartnerCall From(PublicKey peer, ISigner node) =>
+        this with { Peer = peer, Host = SignedForm.Sign(OwnPeer.Type, new OwnPeer(node.Did(), peer), node) };
+
+    /// <summary>Whether the key of its connection is that of a node. A former host can sign the call too.</summary>
+    public bool IsFrom(string node, Func<PublicKey, bool> isListed) => Peer is { } key && (isListed(key)
+        || Host is not null && SignedForm.TryRead<OwnPeer>(Host, OwnPeer.Type, CharsMax, out var said)
+        && said == new OwnPeer(node, key));
 
     /// <summary>Reads a genuine call that has the arguments of its method. The reader compares the peer.</summary>
     public static bool TryRead(string text, [NotNullWhen(true)] out PartnerCall? call) =>
@@ -35,6 +45,11 @@ public sealed record PartnerCall(
     public override string ToString() => "call of a partner";
 
     private const int CharsMax = 32 * 1024;
+
+    private sealed record OwnPeer([property: JsonPropertyName("iss")] string Node, PublicKey Peer)
+    {
+        public const string Type = "growr-peer+jwt";
+    }
 }
 
 /// <summary>Linking sends a phone and a code, showing a holder and a query, and <c>debts</c> a consent.</summary>

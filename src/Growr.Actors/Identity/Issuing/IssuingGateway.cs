@@ -7,6 +7,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Identity.Status;
 
@@ -33,7 +34,13 @@ public sealed class IssuingGateway(IEntityRouter router, IIssuerSource issuers, 
                 + $"reasons.", [.. faults]);
         var secret = keys.BlindingKey(order.Tenant);
         var reply = await _gateway.Send(new IssuerCommands.ReserveCredential(IdOf(order.Tenant), order.CommandId, order.By, order.CredentialId, category.Name,
-            order.Holder.Thumbprint(), ContentTag(secret, order), PlaceFrom(secret, order.CredentialId), order.ValidityMonths ?? category.ValidityMonths) { InPlaceOf = order.InPlaceOf, SubjectTag = SubjectTag(secret, order.Person, category, order.Claims) });
+            order.Holder.Thumbprint(), ContentTag(secret, order.CredentialId, order.Holder, order.Claims),
+            PlaceFrom(secret, order.CredentialId), order.ValidityMonths ?? category.ValidityMonths)
+        {
+            InPlaceOf = order.InPlaceOf,
+            SubjectTag = SubjectTag(secret, order.Person, category, order.Claims),
+            ClaimsDigest = SdJwtIssuer.DigestOf(order.Claims, new DerivedSalts(secret, order.CredentialId)),
+        });
         if (reply is Replies.Refused no) return new IssueOutcome.Refused(no.Refusal);
         if (reply is not IssuerReplies.Issued { Credential: var issued })
             return new IssueOutcome.Refused(RepeatedCommand.AlreadyDone);
@@ -86,6 +93,23 @@ public sealed class IssuingGateway(IEntityRouter router, IIssuerSource issuers, 
 
     public async Task<IssuedPage> ListAsync(IssuerQueries.ListIssued list) => await _gateway.Query<IssuedPage>(list) ?? new IssuedPage([], false);
 
+    /// <summary>The part of an organization's register that has a place.</summary>
+    public Task<RegisterPart> RegisterAsync(TenantId tenant, int place) => RegisterAsync(tenant, place, false);
+
+    /// <summary>That place alone. It is empty if a whole credential has other claims than were issued there.</summary>
+    public async Task<RegisterPart> EntryAsync(TenantId tenant, int place, HeldCredential? whole)
+    {
+        var part = await RegisterAsync(tenant, place, isSingle: true);
+        return whole is not null && part.Content is var (id, tag)
+            && ContentTag(keys.BlindingKey(tenant), id, whole.Content.Holder, whole.ClaimsAsIssued()) != tag
+            ? part with { Entries = [] }
+            : part;
+    }
+
+    private async Task<RegisterPart> RegisterAsync(TenantId tenant, int place, bool isSingle) =>
+        await _gateway.Query<RegisterPart>(new IssuerQueries.GetRegister(IdOf(tenant), place, isSingle))
+        ?? new(IdentityLimits.StatusEntries, []);
+
     private async Task<CommandReply> EndAsync(TenantId tenant, CommandId command, ActorId by, string? newest, string? subject)
     {
         if (subject is null) return new IssuerReplies.Ended(command, [], 0);
@@ -94,8 +118,8 @@ public sealed class IssuingGateway(IEntityRouter router, IIssuerSource issuers, 
         return reply;
     }
 
-    private static string ContentTag(byte[] secret, IssueOrder order) =>
-        Convert.ToHexStringLower(Mac(secret, "content", $"{order.CredentialId}\0{order.Holder.Thumbprint()}\0{Jws.Compact(order.Claims)}"));
+    private static string ContentTag(byte[] secret, string id, VerificationKey holder, JsonObject claims) =>
+        Convert.ToHexStringLower(Mac(secret, "content", $"{id}\0{holder.Thumbprint()}\0{Jws.Compact(claims)}"));
 
     private static string? SubjectTag(byte[] secret, ActorId person, CredentialCategory category, JsonObject claims) => category.SubjectOf(claims) is { } subject
         ? Convert.ToHexStringLower(Mac(secret, "subject", $"{category.Name}\0{person}\0{subject}"))

@@ -1,4 +1,5 @@
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
@@ -20,8 +21,8 @@ internal sealed class DebtInquiry(
         var record = WalletGateway.IdOf(submitted.EntityId.Tenant, request.For);
         var (keys, asked) = (await node.Wallets.KeyHistoryAsync(record), await partners.OfAsync(record.Tenant));
         // A partner also knows a key that it has issued a credential for, or has asked us about.
-        List<string> proven =
-            [.. IssuedFor(asked, submitted.Presentations), .. await notes.AllAsync(record, OwnDebts.AskedUnder)];
+        var issuedFor = await IssuedForAsync(record.Tenant, asked, submitted);
+        List<string> proven = [.. issuedFor, .. await notes.AllAsync(record, OwnDebts.AskedUnder)];
         if (!keys.HasTravelled && proven is [])
             return PartnerDebts.None(amount.Currency, DebtFinding.NotKnownElsewhere);
         var consents = await ConsentsAsync(record, keys, proven, request.Nonce, walletConsent);
@@ -50,12 +51,16 @@ internal sealed class DebtInquiry(
            select $"{answer.Name} reports that you owe {owed} and pay {monthly} a month. Your record has its answer.",
     ];
 
-    private IEnumerable<string> IssuedFor(List<PartnerRow> issuers, IEnumerable<Presentation> shown) =>
-        from one in shown
-        let credential = one.Read()?.Content
-        where credential is not null
-            && issuers.Exists(row => row.Web == credential.Issuer || node.Verifiers.AreOne(row.Did, credential.Issuer))
-        select DidKey.Format(credential.Holder);
+    private async Task<IEnumerable<string>> IssuedForAsync(
+        TenantId tenant, List<PartnerRow> issuers, SubmitPresentation submitted)
+    {
+        var shown = submitted.Presentations.Select(one => one.Read()?.Content).OfType<PresentedCredential>().ToList();
+        var known = node.Verifiers.For(tenant);
+        await known.LearnNamesAsync(shown.Select(one => one.Issuer));
+        return from credential in shown
+               where issuers.Exists(row => row.Web == credential.Issuer || known.AreOne(row.Did, credential.Issuer))
+               select DidKey.Format(credential.Holder);
+    }
 
     /// <summary>One for each key, or null where its holder gives none.</summary>
     private async Task<List<DebtConsent?>> ConsentsAsync(

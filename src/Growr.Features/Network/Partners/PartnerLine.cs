@@ -49,7 +49,7 @@ internal sealed class PartnerLine(
         if (!network.IsOn
             || await organizations.FindAnyAsync(call.Organization) is not { Node.Trust: not NodeTrust.Blocked } known)
             throw new PeerLostException("The partner's node is unknown or blocked.");
-        var request = new { Call = (call with { Peer = node.Peers!.OwnKey }).Sign(signer) };
+        var request = new { Call = call.From(node.Peers!.OwnKey, network.Signer).Sign(signer) };
         return await visits.RunAsync(known.Node.Did, visit => visit.CallAsync<T>(call.Action, request), stop);
     }
 }

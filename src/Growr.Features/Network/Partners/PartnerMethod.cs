@@ -24,7 +24,7 @@ internal abstract record PartnerMethod(string Call) : PeerCall<JsonElement>
         var partners = call.Get<PartnerList>();
         if (partners.HostedHere(signed.Organization) is not { } tenant
             || await partners.FindAsync(tenant, signed.Asker) is null
-            || await call.Get<KnownOrganizations>().FindAnyAsync(signed.Asker) is { Node.Trust: NodeTrust.Blocked })
+            || !await IsFromItsHostAsync(call, signed))
             throw Counted(PartnerDesk.NoPartner);
         return (await call.Get<GuestRelay>().AskAsync(new PartnerQuestion(tenant, Call))).ValueOrThrow();
 
@@ -34,4 +34,16 @@ internal abstract record PartnerMethod(string Call) : PeerCall<JsonElement>
             return refused;
         }
     }
+
+    // A partner that has moved to this node calls without a connection. Every move closes books, also under 1.x.
+    private static async Task<bool> IsFromItsHostAsync(Call call, PartnerCall signed) =>
+        (call.Get<PartnerList>().HostedHere(signed.Asker) is not { } here
+            || call.Node.FindOrganization(here)!.MovedAt is null)
+        && await call.Get<KnownOrganizations>().FindAnyAsync(signed.Asker) switch
+        {
+            { Node.Trust: NodeTrust.Blocked } => false,
+            { Manifest: var said } asker when said.MovedAt is not null || said.Books.Any(one => one.ClosedAt != null) =>
+                signed.IsFrom(asker.Node.Did, asker.Node.Manifest.HasKey),
+            _ => true,
+        };
 }

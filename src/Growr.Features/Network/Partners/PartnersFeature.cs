@@ -17,12 +17,14 @@ internal sealed class PartnersFeature : IFeature
         .Service<PartnerList>().Service<PartnerLine>().Service<RecordNotes>()
         .Service<IKeepers, Keepers>().Service<IPartnerDebts, DebtInquiry>()
         .Service<PartnerDesk>().Service<SharedRecords>().Service<OwnDebts>().Service<Disclosures>()
+        .Service<IMovedIssuers, MovedIssuers>().VisitStep<IssuerNames>()
         .DeletedAfter(TimeSpan.Zero, (db, now) => db.RecordNotes.Where(row => row.EndsAt <= now))
         .DeletedWithAccount((db, user) => db.RecordNotes.Where(row => row.UserId == user))
         .Carried(RecordNotes.Carry)
         .Travels(Fate.Stays, "partners").Travels(Fate.GoesBack, "record_notes")
         .Table<PartnerRow>("partners", TableOwner.Organization, table =>
             table.HasKey(row => new { row.TenantId, row.Did }))
+        .Table<IssuerNameRow>("network_issuer_names", TableOwner.Nobody, table => table.HasKey(row => row.Web))
         .Table<RecordNoteRow>("record_notes", TableOwner.Organization, table => table.HasIndex(row => row.UserId));
 }
 
@@ -69,6 +71,8 @@ internal static class PartnerTables
     extension(AccountsDb db)
     {
         public DbSet<PartnerRow> Partners => db.Set<PartnerRow>();
+
+        public DbSet<IssuerNameRow> IssuerNames => db.Set<IssuerNameRow>();
 
         public DbSet<RecordNoteRow> RecordNotes => db.Set<RecordNoteRow>();
     }

@@ -29,6 +29,20 @@ public sealed class PartnerFormTests
         Assert.Equal(counts, DebtConsent.Read(Consent.Text, asker, Now.AddSeconds(seconds)) is not null);
 
     [Fact]
+    public void A_call_is_from_a_node_that_lists_its_key_or_has_signed_for_it()
+    {
+        var (host, former) = (KeyPair.FromSeed([1, .. new byte[31]]), KeyPair.FromSeed([2, .. new byte[31]]));
+        var (signer, listed, member) = (new Ed25519Signer(host), host.PublicKey, former.PublicKey);
+        bool IsListed(PublicKey key) => key == listed;
+
+        Assert.True((Call with { Peer = listed }).IsFrom(signer.Did(), IsListed));
+        Assert.True(Call.From(member, signer).IsFrom(signer.Did(), IsListed));
+        Assert.False(Call.IsFrom(signer.Did(), IsListed));
+        Assert.False(Call.From(member, new Ed25519Signer(former)).IsFrom(signer.Did(), IsListed));
+        Assert.False((Call.From(listed, signer) with { Peer = member }).IsFrom(signer.Did(), IsListed));
+    }
+
+    [Fact]
     public void An_answer_counts_only_for_its_question_and_with_possible_amounts()
     {
         DebtStatement[] wrong =

@@ -69,7 +69,8 @@ internal sealed class CopyWriter(
             OldestRelease = Releases.Format,
         };
         var rotations = data.Events(EntityKinds.Issuers).Count(stored => stored.Event is IssuerEvents.KeyRotated);
-        var keys = CopyKeys.Extract(hostKeys, note, tenant, rotations + 1);
+        var keys = CopyKeys.Extract(
+            hostKeys, note, tenant, Math.Max(rotations, data.Custody.Ring.FirstIssuerKeyOf(tenant)) + 1);
         keys.Erasures =
             [.. keys.Erasures.Union(data.Erased.Select(person => new Erasure(tenant, person, ErasedPart.Account)))];
         note = note with { DataKeys = keys.DataKeys };

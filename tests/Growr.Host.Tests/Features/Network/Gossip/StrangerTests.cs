@@ -172,8 +172,8 @@ public sealed class StrangerTests(GossipNode node) : IClassFixture<GossipNode>
     {
         string[] methods =
         [
-            "debts", "directory", "findPublic", "getStatusList", "heads", "hello", "invest", "keep", "manifests",
-            "organizations", "present", "reportConflict", "verifyReceipt",
+            "debts", "directory", "findPublic", "getRegister", "getStatusList", "heads", "hello", "invest", "keep",
+            "manifests", "organizations", "present", "reportConflict", "verifyReceipt",
         ];
         var offered = node.Own.Node.Features.Types.Where(type => type.IsDefined(typeof(ForPeersAttribute), true))
             .Select(UseCaseInfo.Of).ToArray();

@@ -18,6 +18,9 @@ internal sealed class NodeProcess(string data, Func<string[], GrowrProcess> star
 
     public string Data => data;
 
+    /// <summary>An address of its API with which its organizations have a did:web.</summary>
+    public string Url => $"http://localhost:{_http.Split(':')[1]}";
+
     public int Port { get; } = FreePort.Find();
 
     /// <summary>Known after the first start.</summary>
