@@ -38,7 +38,7 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
             : null;
         var isHeld = entry?.Receipt == Receipt;
         if (organization is null
-            ? await node.Get<IMovedIssuers>().FindAsync(did, asker: null) is not null
+            ? await node.Get<IMovedIssuers>().HasMovedAsync(did)
             : organization.Move is not null && !isHeld)
             return ReceiptCheck.No("The organization has moved, so only its present host can confirm this receipt.");
         if (organization?.MovedAt is not null && !isHeld)

@@ -1,8 +1,8 @@
 using Growr.Actors.Marketplace;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Gossip;
-using Growr.Features.Operating;
 using Growr.Features.Network.Upgrades;
+using Growr.Features.Operating;
 using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
 

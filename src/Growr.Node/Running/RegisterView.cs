@@ -12,8 +12,11 @@ namespace Growr.Node.Running;
 /// <summary>Finds lenders that have moved, and asks their present hosts.</summary>
 internal interface IMovedIssuers
 {
+    /// <summary>Whether a lender of another node has moved, also to a host whose release has no register.</summary>
+    Task<bool> HasMovedAsync(string did);
+
     /// <summary>The moved lender that has or had a DID; null for any other DID.</summary>
-    Task<MovedIssuer?> FindAsync(string did, TenantId? asker);
+    Task<MovedIssuer?> FindAsync(string did, TenantId asker);
 
     /// <returns>Its entries at these places, or <see cref="RegisterPart.Unread"/>.</returns>
     Task<RegisterPart> AskAsync(MovedIssuer issuer, IReadOnlyCollection<int> places);

@@ -13,7 +13,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network.Gossip;
 
 /// <summary>Follows organizations that move: gathers their <see cref="HostClaims"/>, and stores the outcome.</summary>
-internal sealed class HostChanges(GrowrNode node, OwnNetwork network, AccountsStore store)
+internal sealed class HostChanges(GrowrNode node, OwnNetwork network, AccountsStore store, Cosigning cosigning)
 {
     /// <summary>The host of an organization has changed, or the operator has confirmed it.</summary>
     public event Action? Changed;
@@ -80,7 +80,7 @@ internal sealed class HostChanges(GrowrNode node, OwnNetwork network, AccountsSt
     }
 
     /// <returns>True if the host has changed.</returns>
-    private static async Task<bool> StoreAsync(AccountsDb db, Case before, LenderHosts hosts)
+    private async Task<bool> StoreAsync(AccountsDb db, Case before, LenderHosts hosts)
     {
         var lender = before.Lender;
         if (hosts.Present == lender.NodeDid)
@@ -91,7 +91,9 @@ internal sealed class HostChanges(GrowrNode node, OwnNetwork network, AccountsSt
         db.Remove((await db.SecondListings.FindAsync(lender.Did, hosts.Present))!);
         if (lender.IsListed && await db.SecondListings.FindAsync(lender.Did, lender.NodeDid) is null)
             db.SecondListings.Add(new() { Did = lender.Did, NodeDid = lender.NodeDid, Manifest = lender.Manifest });
-        lender.List(before.Claims.Others.Single(claim => claim.Node == hosts.Present).Manifest, hosts);
+        var manifest = before.Claims.Others.Single(claim => claim.Node == hosts.Present).Manifest;
+        lender.List(manifest, hosts);
+        await cosigning.NameHostAsync(db, manifest);
         (await db.Nodes.FindAsync(hosts.Present))!.HasOurMoney |=
             await db.MetLenders.AnyAsync(met => met.OrganizationDid == lender.Did);
         // The first sight was at a former host, whose figures say nothing about the lender.

@@ -18,9 +18,12 @@ internal sealed class MovedIssuers(
     // Somebody waits for an application or a payout meanwhile.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(8);
 
-    public async Task<MovedIssuer?> FindAsync(string did, TenantId? asker)
+    public async Task<bool> HasMovedAsync(string did) =>
+        await organizations.FindAnyAsync(did) is { Hosts.KnownMovedAt: not null };
+
+    public async Task<MovedIssuer?> FindAsync(string did, TenantId asker)
     {
-        if ((SignedForm.IsDid(did) ? did : await LenderOfAsync(did, asker?.Value)) is not { } lender)
+        if ((SignedForm.IsDid(did) ? did : await LenderOfAsync(did, asker.Value)) is not { } lender)
             return null;
         if (partners.HostedHere(lender) is { } here)
             return node.FindOrganization(here)!.MovedAt is null ? null : new(lender);
@@ -58,7 +61,7 @@ internal sealed class MovedIssuers(
             visit.CallAsync<RegisterPart>("getRegister", new GetRegister(issuer, start));
     }
 
-    private async Task<string?> LenderOfAsync(string web, string? asker) => !DidWeb.TryPlace(web, out _)
+    private async Task<string?> LenderOfAsync(string web, string asker) => !DidWeb.TryPlace(web, out _)
         ? null
         : await store.DoAsync(async db =>
             await db.Partners.Where(row => row.TenantId == asker && row.Web == web).Select(row => row.Did)

@@ -42,7 +42,8 @@ internal abstract record PartnerMethod(string Call) : PeerCall<JsonElement>
         && await call.Get<KnownOrganizations>().FindAnyAsync(signed.Asker) switch
         {
             { Node.Trust: NodeTrust.Blocked } => false,
-            { Manifest: var said } asker when said.MovedAt is not null || said.Books.Any(one => one.ClosedAt != null) =>
+            { } asker when asker.Hosts.KnownMovedAt is not null
+                || asker.Manifest.Books.Any(book => book.ClosedAt is not null) =>
                 signed.IsFrom(asker.Node.Did, asker.Node.Manifest.HasKey),
             _ => true,
         };

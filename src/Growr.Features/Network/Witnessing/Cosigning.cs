@@ -32,18 +32,18 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
         if (heads.Count == 0) return null;
         if (last?.Node == organization.Node && last.Books.SequenceEqual(heads) && MirrorRules.IsOfToday(last, node.Now))
             return last;
-        // The clock may have been set back.
-        var now = last?.IssuedAt > node.Now ? last.IssuedAt : node.Now;
-        if (last is not null && last.Node != organization.Node)
-        {
-            // Readers compare their copies of the retired books with this one, which is older than their own change.
-            await Cosignatures.KeepLastAtHostAsync(db, last);
-            if (now.ToUnixTimeSeconds() == last.Iat) now = now.AddSeconds(1);
-        }
-        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now, organization.Node);
-        await Cosignatures.KeepAsync(db, signed);
-        return signed;
+        return await SignAsync(db, organization, heads, last);
     });
+
+    /// <summary>
+    /// Names a new host at once, with the heads that were signed last. A conflict or lack of room can keep its books
+    /// from ever being signed, and readers would then be sent to the former host.
+    /// </summary>
+    public async Task NameHostAsync(AccountsDb db, OrganizationManifest organization)
+    {
+        if (network.Settings.IsMirror && await LastAsync(db, organization.Did) is { } last)
+            await SignAsync(db, organization, last.Books, last);
+    }
 
     /// <summary>Stores the head of a copy without signing it, if it continues the stored one.</summary>
     public Task RecordAsync(string organization, CoreKey book) => store.DoAsync(async db =>
@@ -57,6 +57,22 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
         row.SignedHash = head.TreeHash;
         return true;
     });
+
+    private async Task<Cosignature> SignAsync(
+        AccountsDb db, OrganizationManifest organization, IReadOnlyList<CosignedHead> heads, Cosignature? last)
+    {
+        // The clock may have been set back.
+        var now = last?.IssuedAt > node.Now ? last.IssuedAt : node.Now;
+        if (last is not null && last.Node != organization.Node)
+        {
+            // Readers compare their copies of the retired books with this one, which is older than their own change.
+            await Cosignatures.KeepLastAtHostAsync(db, last);
+            if (now.ToUnixTimeSeconds() == last.Iat) now = now.AddSeconds(1);
+        }
+        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now, organization.Node);
+        await Cosignatures.KeepAsync(db, signed);
+        return signed;
+    }
 
     private async Task<CosignedHead?> AdvanceAsync(MirroredBookRow row, bool isRetired)
     {

@@ -13,14 +13,14 @@ public sealed class HostClaimsTests
     public void A_host_that_stops_listing_is_replaced_only_by_the_one_trusted_node_that_was_never_its_host()
     {
         HostClaim trusted = new(At(1), IsTrusted: true), introduced = new(At(2), IsTrusted: false);
-        Assert.Equal(Node(1), Gone(First, trusted, introduced).Present);
-        Assert.Equal(Node(0), Gone(First, introduced).Present);
-        Assert.Equal(Node(0), Gone(First, trusted, introduced with { IsTrusted = true }).Present);
-        Assert.Equal(Node(0), Gone(First, trusted with { SeemsFormer = true }).Present);
-        Assert.Equal(Node(1), Gone(Gone(First, trusted), new HostClaim(At(0), IsTrusted: true)).Present);
-        Assert.Equal(Node(0), new HostClaims([trusted], [], Now).Review(First).Present);
+        Assert.Equal(NodeOf(1), Gone(First, trusted, introduced).Present);
+        Assert.Equal(NodeOf(0), Gone(First, introduced).Present);
+        Assert.Equal(NodeOf(0), Gone(First, trusted, introduced with { IsTrusted = true }).Present);
+        Assert.Equal(NodeOf(0), Gone(First, trusted with { SeemsFormer = true }).Present);
+        Assert.Equal(NodeOf(1), Gone(Gone(First, trusted), new HostClaim(At(0), IsTrusted: true)).Present);
+        Assert.Equal(NodeOf(0), new HostClaims([trusted], [], Now).Review(First).Present);
         Assert.Equal(
-            Node(0), new HostClaims([trusted], [Names(W, 2, Now)], Now) { IsListed = false }.Review(First).Present);
+            NodeOf(0), new HostClaims([trusted], [Names(W, 2, Now)], Now) { IsListed = false }.Review(First).Present);
 
         static LenderHosts Gone(LenderHosts hosts, params HostClaim[] others) =>
             new HostClaims(others, [], Now) { IsListed = false }.Review(hosts);
@@ -32,7 +32,7 @@ public sealed class HostClaimsTests
     {
         var hosts = Claims(Names(W, 1, Now), Names(V, second, Now.AddDays(-daysAgo))).Review(First);
 
-        Assert.Equal((Node(followed), followed == 0), (hosts.Present, hosts.IsDisputed));
+        Assert.Equal((NodeOf(followed), followed == 0), (hosts.Present, hosts.IsDisputed));
     }
 
     [Theory, InlineData(0), InlineData(1)]
@@ -40,13 +40,13 @@ public sealed class HostClaimsTests
     {
         var claims = Claims(Names(W, 1, Now), Names(V, 2, Now)) with { DealsWithLender = true };
         var waiting = claims.Review(First);
-        Assert.Equal((Node(0), true), (waiting.Present, waiting.IsDisputed));
+        Assert.Equal((NodeOf(0), true), (waiting.Present, waiting.IsDisputed));
 
-        var decided = claims.Accept(waiting, Node(chosen))!;
+        var decided = claims.Accept(waiting, NodeOf(chosen))!;
 
         var later = Claims(Names(W, 1 - chosen, Later)).Review(decided);
-        Assert.Equal((Node(chosen), false), (later.Present, later.IsDisputed));
-        Assert.Null(claims.Accept(waiting, Node(9)));
+        Assert.Equal((NodeOf(chosen), false), (later.Present, later.IsDisputed));
+        Assert.Null(claims.Accept(waiting, NodeOf(9)));
     }
 
     [Fact]
@@ -54,32 +54,32 @@ public sealed class HostClaimsTests
     {
         var moved = Claims(Names(W, 1, Now.AddHours(-1))).Review(First);
 
-        Assert.Equal(Node(1), Claims(Names(W, 1, Now.AddHours(-1)), Names(V, 0, Later)).Review(moved).Present);
-        Assert.Equal(Node(0), Claims(Names(W, 0, Later)).Review(moved).Present);
+        Assert.Equal(NodeOf(1), Claims(Names(W, 1, Now.AddHours(-1)), Names(V, 0, Later)).Review(moved).Present);
+        Assert.Equal(NodeOf(0), Claims(Names(W, 0, Later)).Review(moved).Present);
     }
 
     [Fact]
     public void A_former_host_is_no_witness()
     {
-        var moved = Claims().Accept(First, Node(1))! with { Barred = [] };
+        var moved = Claims().Accept(First, NodeOf(1))! with { Barred = [] };
 
         var hosts = Claims(Names(0, 2, Later)).Review(moved);
 
-        Assert.Equal((Node(1), false), (hosts.Present, hosts.IsDisputed));
-        Assert.False(hosts.Counts(Book(0), new MirrorsWord(Node(0), FoundAt: 1, Node(1))));
+        Assert.Equal((NodeOf(1), false), (hosts.Present, hosts.IsDisputed));
+        Assert.False(hosts.Counts(Book(0), new MirrorsWord(NodeOf(0), FoundAt: 1, NodeOf(1))));
     }
 
     [Fact]
     public void A_newcomer_at_a_former_host_believes_nothing_of_it_and_begins_again()
     {
         var (sight, claims) = (LenderHosts.AtFirstSight(At(0), Now), Claims(Names(W, 1, Now.AddDays(-1))));
-        Assert.Equal(Node(0), claims.Review(sight).Present);
+        Assert.Equal(NodeOf(0), claims.Review(sight).Present);
         Assert.False((claims with { HasAsked = true, DealsWithLender = true }).Review(sight).Counts(Book(0), null));
 
         var found = (claims with { HasAsked = true }).Review(sight);
 
-        Assert.Equal((Node(1), null), (found.Present, found.ChangedAt));
-        Assert.Equal([Node(0)], found.Former);
+        Assert.Equal((NodeOf(1), null), (found.Present, found.ChangedAt));
+        Assert.Equal([NodeOf(0)], found.Former);
         Assert.Equal((false, true), (found.Counts(Book(0), null), found.Counts(Book(1), null)));
         Assert.True((Claims() with { HasAsked = true }).Review(sight).Counts(Book(0), null));
     }

@@ -29,12 +29,12 @@ public sealed class LenderHostsTests
 
     [Theory, InlineData(0, 10, true), InlineData(1, 10, false), InlineData(0, 11, false)]
     public void Our_copy_counts_against_a_head_if_both_are_older_than_the_change(int after, int length, bool counts) =>
-        Assert.Equal(counts, Moved.Counts(Book(0), new Contradiction(Node(W), Change + after, length)));
+        Assert.Equal(counts, Moved.Counts(Book(0), new Contradiction(NodeOf(W), Change + after, length)));
 
     [Fact]
     public void A_mirror_that_tells_no_time_is_believed_only_at_first_sight()
     {
-        var (word, sight) = (new MirrorsWord(Node(W), null, null), LenderHosts.AtFirstSight(At(1, true), Now));
+        var (word, sight) = (new MirrorsWord(NodeOf(W), null, null), LenderHosts.AtFirstSight(At(1, true), Now));
 
         Assert.True(sight.Counts(Book(0), word));
         Assert.False(sight.Checked().Counts(Book(0), word));
@@ -69,7 +69,7 @@ public sealed class LenderHostsTests
     {
         var claimed = LenderHosts.From(At(0), Now).Saw(At(0, saysMoved: true, 5), Now);
         Assert.True(claimed.Counts(Book(0), null));
-        Assert.True(claimed.Counts(Book(9), new MirrorsWord(Node(W), Change + 99, Node(0))));
+        Assert.True(claimed.Counts(Book(9), new MirrorsWord(NodeOf(W), Change + 99, NodeOf(0))));
 
         Assert.True(Moved.Saw(At(1, true, [.. Enumerable.Range(100, 200)]), Now).Counts(Book(299), null));
     }
@@ -91,7 +91,7 @@ public sealed class LenderHostsTests
             {
                 case Step.Move: _host++; break;
                 case Step.Follow: Follow(choice); break;
-                case Step.Witness: _mirror = Claims().Accept(_mirror, Node(_host))!; break;
+                case Step.Witness: _mirror = Claims().Accept(_mirror, NodeOf(_host))!; break;
                 case Step.Arrive: Forget(_backup = LenderHosts.From(At(_host, saysMoved: _host > 0), _now), 0); break;
                 case Step.Forge: Show(Book(choice / 4 == 0 ? host : 0), host); break;
                 case Step.Invent: Invent(host, isListed: choice / 4 == 0); break;
@@ -103,7 +103,7 @@ public sealed class LenderHostsTests
             Check();
         }
 
-        private static int IndexOf(LenderHosts hosts) => Enumerable.Range(0, W).First(at => Node(at) == hosts.Present);
+        private static int IndexOf(LenderHosts hosts) => Enumerable.Range(0, W).First(at => NodeOf(at) == hosts.Present);
 
         private static LenderHosts Stored(LenderHosts hosts) =>
             JsonSerializer.Deserialize<LenderHosts>(JsonSerializer.Serialize(hosts))!
@@ -122,10 +122,10 @@ public sealed class LenderHostsTests
             var before = IndexOf(_follower);
             // A reader would follow a lagging witness backwards, and that is its choice of whom to trust.
             var claims = Claims() with { DealsWithLender = how % 2 == 0 || IndexOf(_mirror) < before };
-            _follower = how < 3 ? claims.Accept(_follower, Node(_host))!
+            _follower = how < 3 ? claims.Accept(_follower, NodeOf(_host))!
                 : (claims with { IsListed = how < 6 || before == _host }).Review(_follower);
             Assert.True(IndexOf(_follower) >= before);
-            if (how < 3) Assert.Equal(Node(_host), Claims().Review(_follower).Present);
+            if (how < 3) Assert.Equal(NodeOf(_host), Claims().Review(_follower).Present);
         }
 
         private void Restore()
@@ -159,7 +159,7 @@ public sealed class LenderHostsTests
             var isOfPresent = book == Book(at);
             if (isOfPresent) Assert.Equal(!_follower.IsUnchecked, _follower.Counts(book, null));
             if (_mirror.Counts(book, null))
-                _mirrored.Add(new(book, by, new(Node(W), _now.ToUnixTimeSeconds(), _mirror.StayOf(book)?.Node))
+                _mirrored.Add(new(book, by, new(NodeOf(W), _now.ToUnixTimeSeconds(), _mirror.StayOf(book)?.Node))
                 {
                     IsLate = by < at,
                     IsKnown = isOfPresent,

@@ -14,7 +14,7 @@ internal static class SampleHosts
     /// <summary>Two witnesses.</summary>
     public const int W = 62, V = 63;
 
-    public static string Node(int number) => Dids[number];
+    public static string NodeOf(int number) => Dids[number];
 
     public static string Book(int number) => new CoreKey(Bytes(number)).ToId();
 
@@ -22,7 +22,7 @@ internal static class SampleHosts
     public static OrganizationManifest At(int host, bool saysMoved = false, params int[] books) => new()
     {
         Did = "lender",
-        Node = Node(host),
+        Node = NodeOf(host),
         Id = "lender",
         Name = "Hill",
         Country = "KE",
@@ -31,7 +31,7 @@ internal static class SampleHosts
     };
 
     public static Cosignature Names(int witness, int? host, DateTimeOffset at) =>
-        new(Node(witness), at.ToUnixTimeSeconds(), "lender", []) { Node = host is { } one ? Node(one) : null };
+        new(NodeOf(witness), at.ToUnixTimeSeconds(), "lender", []) { Node = host is { } one ? NodeOf(one) : null };
 
     private static byte[] Bytes(int number) => [.. BitConverter.GetBytes(number), .. new byte[28]];
 }

@@ -143,7 +143,7 @@ public sealed class ReleasedFormerHostTests : IDisposable
     private async Task<Desk> OpenAsync(ApiClient @operator, Func<ApiClient> node)
     {
         const string Criteria = """
-            {"version": 1, "credentials": [{"id": "mem", "categories": ["community-membership"]}],
+            {"version": 2, "credentials": [{"id": "mem", "categories": ["community-membership"]}],
              "rule": {"==": [{"var": "mem.standing"}, "GOOD"]}}
             """;
         var office = await Office.OpenAsync(@operator, node, Clock);

@@ -151,6 +151,7 @@ public sealed class ForgedConflictTests : TwoHosts
 
         // A book that was written at the present host is the lender's own fault, also once it is closed.
         await ReportAsync(late, CutBack(Moved));
+        await late.ShowsAsync(Lender, "score", "{score:0}");
         New.Show(Reporting(Moved.Moved()));
         await Wait.ForAsync(() => late.Public.ListAsync("networkOrganizations", "books { closedAt }"),
             books => books[0].Split("closedAt").Length == 5);
