@@ -24,7 +24,8 @@ internal interface IMovedIssuers
 
 /// <param name="Did">The lender's did:key.</param>
 /// <param name="Web">Its did:web at the node at which it is followed, if that domain is proven.</param>
-internal sealed record MovedIssuer(string Did, string? Web = null);
+/// <param name="Since">When this node began to follow it there.</param>
+internal sealed record MovedIssuer(string Did, string? Web = null, DateTimeOffset Since = default);
 
 /// <summary>
 /// What one request of one organization has read in the registers of moved lenders. Nothing is kept for the next one,
@@ -91,6 +92,8 @@ internal sealed class RegisterView(GrowrNode node, TenantId asker)
     {
         if (_lenders.GetValueOrDefault(one.Issuer) is not { } lender) return false;
         if (one.Issuer != lender.Web) return true;
+        // The lender may have taken its domain along.
+        node.Verifiers.Foreign.Forget(one.Issuer, lender.Since);
         if (one.Signed?.KeyOf(one.Issuer) is not { } keyId) return false;
         await node.Verifiers.Foreign.LearnKeyAsync(keyId);
         return node.Verifiers.Foreign.Resolve(one.Issuer)?.Methods.Any(key => key.Id == keyId) != true;

@@ -27,6 +27,13 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     /// <summary>When that list was signed, if it came from a peer and not from its address.</summary>
     public DateTimeOffset? HandedAsOf(string uri, string issuer) => _lists.Find(NameOf(uri, issuer))?.HandedAsOf;
 
+    /// <summary>Drops what was read of an issuer until a time, when another host had its address.</summary>
+    public void Forget(string issuer, DateTimeOffset until)
+    {
+        _documents.Forget(did => did == issuer, until);
+        _lists.Forget(name => name.StartsWith(NameOf(uri: "", issuer), StringComparison.Ordinal), until);
+    }
+
     /// <summary>Reads the key of a did:web, unless it is known.</summary>
     /// <param name="keyId">Full id of the key; of another DID than did:web nothing is read.</param>
     public Task LearnKeyAsync(string keyId)

@@ -19,6 +19,13 @@ internal sealed class KeptCopies<T>(int copiesMax, TimeProvider clock) where T :
     /// <summary>The copy that was read last, however old it is.</summary>
     public T? FindLast(string name) => _copies.GetValueOrDefault(name)?.Value;
 
+    /// <summary>Drops those of some names that were found until a time.</summary>
+    public void Forget(Func<string, bool> isNamed, DateTimeOffset until)
+    {
+        foreach (var copy in _copies.Where(one => one.Value.FoundAt <= until && isNamed(one.Key)))
+            _copies.TryRemove(copy);
+    }
+
     /// <summary>Reads what is not fresh, or does not suffice; many who ask at once wait for one reading.</summary>
     /// <param name="name">Of the copy.</param>
     /// <param name="suffices">Whether a fresh copy has what is needed: its place may say more by now.</param>
@@ -51,11 +58,13 @@ internal sealed class KeptCopies<T>(int copiesMax, TimeProvider clock) where T :
         _copies.AddOrUpdate(name, _ => After(null), (_, before) => After(before));
 
         Copy After(Copy? before) => found is var (value, fresh, usable)
-            ? new Copy(value, now, now + fresh, now + usable)
-            : new Copy(before?.Value, now, now + RetriedAfter, before?.UsableUntil ?? now);
+            ? new Copy(value, now, now + fresh, now + usable, now)
+            : new Copy(before?.Value, now, now + RetriedAfter, before?.UsableUntil ?? now, before?.FoundAt);
     }
 
     private static readonly TimeSpan RetriedAfter = TimeSpan.FromSeconds(30);
 
-    private sealed record Copy(T? Value, DateTimeOffset ReadAt, DateTimeOffset FreshUntil, DateTimeOffset UsableUntil);
+    private sealed record Copy(
+        T? Value, DateTimeOffset ReadAt, DateTimeOffset FreshUntil, DateTimeOffset UsableUntil,
+        DateTimeOffset? FoundAt);
 }

@@ -28,7 +28,7 @@ internal sealed class MovedIssuers(
         if (partners.HostedHere(lender) is { } here)
             return node.FindOrganization(here)!.MovedAt is null ? null : new(lender);
         return await organizations.FindAnyAsync(lender) is { Manifest.MovedAt: not null } known
-            ? new(lender, SetPartner.ProvenWeb(known.Manifest, known.Node.Domain))
+            ? new(lender, SetPartner.ProvenWeb(known.Manifest, known.Node.Domain), known.Hosts.Stays[^1].Since)
             : null;
     }
 

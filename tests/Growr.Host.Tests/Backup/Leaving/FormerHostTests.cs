@@ -1,3 +1,4 @@
+using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
@@ -181,6 +182,44 @@ public sealed class FormerHostTests
         Task<string?> AskAsMemberAsync(GrowrNode of) => keys.AskForDebtsAsync(
             nodes.Other.Address.Port, partner.Did, genuine.Holder, nodes.Clock,
             call => call.From(call.Peer!.Value, of.Get<OwnNetwork>().Signer));
+    }
+
+    [Fact]
+    public async Task A_partner_forgets_the_keys_that_it_has_read_at_a_domain_that_the_lender_takes_along()
+    {
+        var http = new IPEndPoint(IPAddress.Loopback, FreePort.Find());
+        await using var nodes = new PartnerNodes { AtHome = AtDomain };
+        await nodes.InitializeAsync();
+        await using var next = new TestNode(nodes.Clock) { Changed = AtDomain };
+        var (before, partner) = (nodes.Keeper, nodes.Far);
+        await ProvesDomainAsync(nodes.Home);
+        await partner.DoAsync(new SetPartner(before.Did, [FormerKeys.Category]));
+        var (open, genuine) = (await OpenProjectAsync(partner), await WalletAsync(before));
+        var forged = new FormerKeys(nodes.Home.Node.Keys, before.Tenant)
+            .Backdated(genuine.Issuer, nodes.Home.Node.StatusLists.UriOf(before.Tenant), nodes.Home.Node.Now);
+        Assert.Null(await VerdictAsync(partner, forged, open));
+
+        await nodes.Home.StopAsync();
+        TestMove.Run(new(nodes.Home.DataFolder), before.Tenant, new(next.DataFolder), nodes.Clock);
+        await next.StartAsync(TestNetwork.Trusting(nodes.Other.Node));
+        await next.Gate.VisitAsync(nodes.Other.Did);
+        await partner.DoAsync(new SetNodeTrust(next.Did, NodeTrust.Trusted), partner.Operator);
+        await next.Gate.Get<OwnManifest>().RenewAsync();
+        await ProvesDomainAsync(next);
+        await partner.Gate.VisitAsync(next.Did);
+        await partner.DoAsync(new AcceptNewHost(before.Did, next.Did), partner.Operator);
+
+        Assert.Equal(NotIssued, await VerdictAsync(partner, forged, open));
+        Assert.Null(await VerdictAsync(partner, genuine, open));
+
+        NodeSettings AtDomain(NodeSettings usual) =>
+            usual with { Http = http, PublicUrl = $"http://localhost:{http.Port}" };
+
+        Task ProvesDomainAsync(TestNode host) => Wait.UntilAsync(async () =>
+        {
+            await nodes.Other.Node.AdvanceAsync(TestNetwork.Usual.VisitEvery);
+            return await nodes.Other.Gate.Get<KnownNodes>().FindAsync(host.Did) is { Domain: not null };
+        });
     }
 
     [Fact]

@@ -18,6 +18,8 @@ public sealed class PartnerNodes : IAsyncLifetime, IPeerCalls
 {
     internal TestClock Clock { get; } = new();
 
+    internal Func<NodeSettings, NodeSettings> AtHome { get; init; } = usual => usual;
+
     internal TextInbox Inbox { get; private set; } = null!;
 
     internal TestNode Home { get; private set; } = null!;
@@ -38,7 +40,8 @@ public sealed class PartnerNodes : IAsyncLifetime, IPeerCalls
     public async ValueTask InitializeAsync()
     {
         Inbox = await TextInbox.OpenAsync();
-        (Home, Other) = (new(Clock) { Changed = WithPhones }, new(Clock) { Changed = WithPhones });
+        Home = new(Clock) { Changed = usual => AtHome(WithPhones(usual)) };
+        Other = new(Clock) { Changed = WithPhones };
         await Home.StartAsync(TestNetwork.Usual with { Trusted = [Other.Did] });
         Home.Node.Peers!.AnswerWith(this);
         await Other.StartAsync(TestNetwork.Trusting(Home.Node));
