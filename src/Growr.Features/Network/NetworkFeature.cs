@@ -42,7 +42,7 @@ internal sealed class NetworkFeature : IFeature
             organizations.Property(row => row.ConflictVersion).IsConcurrencyToken();
         })
         .Table<ListingRow>("network_listings", TableOwner.Organization, listed => listed.HasKey(row => row.TenantId))
-        .UpgradeStep("hosts of lenders", EarlierHosts.ConvertAsync)
+        .UpgradeStep("hosts-of-lenders", EarlierHosts.ConvertAsync)
         // The backup may lack a change of host.
         .AfterRestore("network_organizations",
             (tables, _) => tables.Run("""UPDATE network_organizations SET "IsHostUnchecked" = true"""))
