@@ -70,8 +70,8 @@ public sealed class ForgedConflictTests : TwoHosts
         await reader.ShowsAsync(Moved, Standing, Restarted);
         Assert.Equal(New.Did, await reader.HostAsync());
 
-        // The late reader meets the former host first, because the new one is away.
-        New.Vanish();
+        // The late reader meets the former host first, because the new one lists nothing for a while.
+        New.Show();
         CutBack(Lender);
         Old.Show(Lender);
         await late.StartAsync([.. Hosts, witness.Address], [witness.Did]);
@@ -197,6 +197,8 @@ public sealed class ForgedConflictTests : TwoHosts
 
         await witness.UpgradeAsync();
         await ReportAsync(witness, Forge("fork"));
+        // A reader of 1.5.0 stays with whichever host it meets first.
+        Old.Show();
         await reader.StartAsync([New.Address, witness.Address], [witness.Did]);
 
         foreach (var node in (Follower[])[witness, reader])
