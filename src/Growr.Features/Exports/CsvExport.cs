@@ -33,6 +33,9 @@ internal static class CsvExport
                     case DateTime time:
                         csv.WriteField(time, "yyyy-MM-dd HH:mm:ss");
                         break;
+                    case RateE4 rate:
+                        csv.WriteField($"{rate}%");
+                        break;
                     case int number:
                         csv.WriteField(number, default, CultureInfo.InvariantCulture);
                         break;

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Growr.Features.Exports;
 
 /// <summary>
-/// A table for a spreadsheet. Values are texts, amounts, days, times where the organization is, whole numbers, or null.
+/// A table for a spreadsheet. Values are texts, amounts, rates, days, local times, whole numbers, or null.
 /// </summary>
 /// <param name="Name">Of the sheet.</param>
 /// <param name="Head">Names of the columns.</param>

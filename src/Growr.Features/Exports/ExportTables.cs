@@ -6,7 +6,6 @@ using Growr.Actors.Books;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
-using Growr.Features.Loans;
 using Growr.Features.Registers;
 using Growr.Features.Reports;
 
@@ -21,7 +20,12 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
     public static readonly ImmutableArray<string> Names =
         ["loans", "payments", "funding", "journal", "balances", "risk", "charges"];
 
-    private static readonly ImmutableArray<string> GuarantorColumns = ["Guarantee", "Guarantor"];
+    // Release 1.x had neither of these.
+    private static readonly ImmutableArray<string> LaterMoneyColumns =
+        ["Guarantee", "Guarantor", .. ExportNames.NumberColumns];
+
+    private static readonly ImmutableArray<string> LaterLoanColumns =
+        [.. ExportNames.NumberColumns, "Interest rate per year", "Number of instalments"];
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
     private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
@@ -33,18 +37,16 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, LedgerView view = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
-        var names = new ExportNames(
-            call.Node, lists, call.Get<People>(), call.Get<Guarantors>(), call.Caller.KnowsPeople);
-        var tables = new ExportTables(call.Node, call.Organization, names);
+        var tables = new ExportTables(call.Node, call.Organization, ExportNames.Of(call, lists));
         var ledger = call.Get<Ledger>();
         return name switch
         {
-            "loans" => tables.Loans(await RowsAsync()),
-            "payments" => await AsClosedAsync(tables.Payments(await RowsAsync())),
+            "loans" => await AsClosedAsync(tables.Loans(await RowsAsync()), LaterLoanColumns),
+            "payments" => await AsClosedAsync(tables.Payments(await RowsAsync()), LaterMoneyColumns),
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
-            "journal" =>
-                await AsClosedAsync(tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view))),
+            "journal" => await AsClosedAsync(
+                tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view)), LaterMoneyColumns),
             "charges" => tables.Charges(ledger.ReadAsync(call.Organization, from, until, stop)),
             _ => Balances(await BalancesAsync()),
         };
@@ -56,10 +58,11 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 : (await OpenAsync()).Balances(from, until, stop);
 
         // Months that were closed before release 2.0.0 keep their files.
-        async Task<ExportTable> AsClosedAsync(ExportTable table) => (await call.Get<Months>().PeriodsAsync(call.Tenant))
+        async Task<ExportTable> AsClosedAsync(ExportTable table, ImmutableArray<string> later) =>
+            (await call.Get<Months>().PeriodsAsync(call.Tenant))
             .Any(closing => closing.HasEarlierJournal && until <= closing.Until)
-            ? table.WithoutLast(GuarantorColumns.Length)
-            : table;
+                ? table.WithoutLast(later.Length)
+                : table;
 
         async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, stop);
 
@@ -89,6 +92,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Currency",
                 "Charges waived",
                 "Principal waived",
+                .. LaterLoanColumns,
             ],
             from row in rows.IsAsOfToday
                 ? AllLoansAsync().Where(one => rows.IsIn(one.Entry.AppliedOn))
@@ -115,6 +119,9 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     row.WrittenOffOn,
                     loan.ContractAmount.Currency.Code,
                     .. row.Waivers(),
+                    .. names.NumbersOf(loan.Key),
+                    row.InterestRate,
+                    row.Instalments,
                 ]
         );
 
@@ -143,7 +150,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Project",
                 "Made by",
                 "Confirmed by",
-                .. GuarantorColumns,
+                .. LaterMoneyColumns,
             ],
             from row in names.AlongAsync(
                 rows.Payments().ToAsyncEnumerable(),
@@ -176,6 +183,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     names.NameOf(entry.ConfirmedBy),
                     row.Guarantee,
                     names.GuarantorOf(entry.LoanKey, row.Guarantee),
+                    .. names.NumbersOf(entry.LoanKey),
                 ]
         );
 
@@ -235,7 +243,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Loan",
                 "Reference",
                 "Document",
-                .. GuarantorColumns,
+                .. LaterMoneyColumns,
             ],
             from one in names
                 .AlongAsync(postings, posting => posting.LoanKey, guaranteeOf: posting => posting.Guarantee)
@@ -259,6 +267,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     posting.Document,
                     posting.Guarantee,
                     names.GuarantorOf(posting.LoanKey, posting.Guarantee),
+                    .. names.NumbersOf(posting.LoanKey),
                 ]
         );
 
@@ -267,7 +276,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         new(
             "Charges",
             ["Date", "Text", "Loan", "Borrower", "Project", "Contract amount", "Tax", "Premium", "Currency",
-                "Reference"],
+                "Reference", .. ExportNames.NumberColumns],
             from posting in names.AlongAsync(
                 postings.Where(posting => (Owed(posting, LedgerAccount.LoanTax), Owed(posting, LedgerAccount.Premiums))
                     is not (null, null)),
@@ -285,6 +294,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     Owed(posting, LedgerAccount.Premiums),
                     posting.Lines[0].Amount.Currency.Code,
                     posting.Reference,
+                    .. names.NumbersOf(posting.LoanKey),
                 ]
         );
 

@@ -29,7 +29,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         .Select(loan => loan.StateIn(loans.Calendar))
         .Select(loan => new ExportedLoan(
             LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn,
-            loan.Account?.Waived));
+            loan.Account?.Waived, loan.Contract!.Terms.InterestRate, loan.Contract.DurationPeriods));
 
     /// <summary>The risk of each project on the last day; without a project, that of all in a currency.</summary>
     public IEnumerable<(ProjectKey? Project, PortfolioRisk Risk)> Risks()
@@ -136,7 +136,8 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
 }
 
 internal sealed record ExportedLoan(
-    LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn, Money? Waived)
+    LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn, Money? Waived, RateE4 InterestRate,
+    int Instalments)
 {
     /// <summary>The waived charges, and the waived principal.</summary>
     public object[] Waivers() =>
@@ -151,7 +152,8 @@ internal sealed record ExportedLoan(
         var payout = row["disbursement"]?.AsObject();
         return new(entry, payout?.Day("on"), payout?.Amount("amount", entry.ContractAmount.Currency),
             row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"),
-            row["waived"] is null ? null : row.Amount("waived", entry.ContractAmount.Currency));
+            row["waived"] is null ? null : row.Amount("waived", entry.ContractAmount.Currency),
+            RateE4.Parse(row.Text("interestRate")), row["duration"]!.GetValue<int>());
     }
 }
 

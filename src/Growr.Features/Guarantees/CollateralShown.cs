@@ -54,6 +54,6 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
             (item, await texts.OpenedAsync(loan.OrganizationId, boxes[item.Number - 1]))));
     }
 
-    private static Task<(CollateralItem, string?)[]> OpenAsync(Call call, LoanView loan) =>
+    public static Task<(CollateralItem, string?)[]> OpenAsync(Call call, LoanView loan) =>
         OpenAsync(call.Get<Guarantors>(), call.Get<BorrowerTexts>(), loan);
 }

@@ -20,14 +20,8 @@ internal sealed class GuaranteeLimitProposal() : ProposalKind<LimitChange>(Appro
         && (await call.Get<GuaranteeLimits>().OfAsync(call.Tenant, member: null)).Amount is { } present
         && (change.Amount?.Currency != present.Currency || change.Amount > present);
 
-    public override async Task StoreAsync(AccountsDb db, Call call, Agreed<LimitChange> agreed)
-    {
-        var member = agreed.Change.Member?.Value ?? "";
-        if (await db.FindAsync<GuaranteeLimitRow>(call.Tenant.Value, member) is { } row)
-            db.Remove(row);
-        if (agreed.Change.Amount is { } limit)
-            db.Add(new GuaranteeLimitRow(call.Tenant.Value, member, limit.MinorUnits, limit.Currency.Code));
-    }
+    public override Task StoreAsync(AccountsDb db, Call call, Agreed<LimitChange> agreed) =>
+        GuaranteeLimits.StoreAsync(db, call.Tenant, agreed.Change);
 }
 
 internal sealed record LimitChange(Money? Amount, ActorId? Member);

@@ -1,6 +1,7 @@
 using Growr.Actors.Lending;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Guarantees;
 
@@ -21,6 +22,28 @@ internal sealed class GuaranteeLimits(AccountsStore store, Guarantors guarantors
             .Aggregate(Money.Zero(limit.Currency), (sum, given) => sum + given.Guarantee.Figures.Exposure);
         return new(limit, row.UserId != "", limit - Money.Min(limit, used));
     }
+
+    /// <summary>The limits of those members who have their own.</summary>
+    public Task<Dictionary<ActorId, Money>> OwnAsync(TenantId tenant) => store.DoAsync(db => db.Set<GuaranteeLimitRow>()
+        .AsNoTracking().Where(row => row.TenantId == tenant.Value && row.UserId != "")
+        .ToDictionaryAsync(row => new ActorId(row.UserId), row => row.Amount()));
+
+    /// <summary>Sets or removes a member's limit, or without a member the default.</summary>
+    public static async Task StoreAsync(AccountsDb db, TenantId tenant, LimitChange change)
+    {
+        var member = change.Member?.Value ?? "";
+        if (await db.FindAsync<GuaranteeLimitRow>(tenant.Value, member) is { } row)
+            db.Remove(row);
+        if (change.Amount is { } limit)
+            db.Add(new GuaranteeLimitRow(tenant.Value, member, limit.MinorUnits, limit.Currency.Code));
+    }
+
+    public Task SetAsync(TenantId tenant, List<LimitChange> changes) => store.DoAsync(async db =>
+    {
+        foreach (var change in changes)
+            await StoreAsync(db, tenant, change);
+        return true;
+    });
 
     public async Task<bool> FitsAsync(ActorId guarantor, GivenGuarantee given) =>
         await LackAsync(guarantor, given) is null;

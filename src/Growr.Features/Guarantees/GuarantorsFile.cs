@@ -14,9 +14,7 @@ internal sealed class GuarantorsFile(AccountsStore store, Guarantors guarantors)
         foreach (var limit in await store.DoAsync(db => db.Set<GuaranteeLimitRow>()
             .Where(row => row.TenantId == tenant.Value).OrderBy(row => row.UserId).ToListAsync()))
             yield return new { UserId = limit.UserId == "" ? null : limit.UserId, Limit = limit.Amount() };
-        foreach (var person in await store.DoAsync(db => db.Set<GuaranteeLoanRow>()
-            .Where(row => row.TenantId == tenant.Value).Select(row => row.UserId).Distinct().Order().ToListAsync()))
-            foreach (var (loan, given) in await guarantors.GivenAsync(tenant, new(person)))
-                yield return new { UserId = person, LoanKey = loan.Key, given.Number, given.Status, given.Figures };
+        await foreach (var (person, (loan, given)) in guarantors.AllAsync(tenant))
+            yield return new { UserId = person.Value, LoanKey = loan.Key, given.Number, given.Status, given.Figures };
     }
 }

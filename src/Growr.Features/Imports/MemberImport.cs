@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Guarantees;
 using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
@@ -36,6 +37,10 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FileDetails? Details { get; init; }
 
+    /// <summary>The limit on guarantees that the row sets; null if the member has it already.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? GuaranteeLimit { get; init; }
+
     /// <summary>Whether a code goes to the phone.</summary>
     public bool IsInvited { get; init; }
 
@@ -56,11 +61,15 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 
 /// <summary>An organization brings its members from a list.</summary>
 internal sealed class MemberImport(
-    GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files)
+    GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files,
+    GuaranteeLimits limits)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
-    public static ListForm FormOf(bool keepsFiles) => keepsFiles ? FileColumns.Form : MemberList.Form;
+    private static readonly ListForm WithFiles = LimitColumn.AddedTo(FileColumns.Form);
+    private static readonly ListForm WithoutFiles = LimitColumn.AddedTo(MemberList.Form);
+
+    public static ListForm FormOf(bool keepsFiles) => keepsFiles ? WithFiles : WithoutFiles;
 
     /// <exception cref="RefusedError">FORBIDDEN for others than admins of an organization; VALIDATION: the list cannot
     /// be read, or not before the caller says more.</exception>
@@ -83,20 +92,24 @@ internal sealed class MemberImport(
             form.Hints(organization.Currency, today, organization.TimeZone));
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
-        var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone);
+        var here = await people.AllAsync(caller.Tenant).Where(one => one.Type == UserType.Borrower).ToListAsync();
+        var numbered = here.Where(one => one.Status is not (UserStatus.Erased or UserStatus.Left))
+            .ToLookup(one => MemberImports.Canonical(one.ShownNumber));
+        var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone, numbered);
         if (form.WithoutPhone)
-            await FindNamesakesAsync(caller.Tenant, rows);
+            FindNamesakes(here.ToLookup(one => MemberImports.NameKey(one.Name)), rows);
         await ReadDetailsAsync(organization, today, rows, form);
         var isDone = !form.IsDryRun;
+        var ownLimits = await limits.OwnAsync(caller.Tenant);
         if (form.IsDryRun || form.IsAllOrNothing)
         {
-            await TakeAsync(caller, rows, form, isDryRun: true, file.Stop);
+            await TakeAsync(caller, rows, form, ownLimits, isDryRun: true, file.Stop);
             isDone &= rows.TrueForAll(row => row.Shown!.Outcome != MemberOutcome.Refused);
         }
         if (isDone)
         {
             // What has begun to be stored is finished, also when its sender has gone.
-            await TakeAsync(caller, rows, form, isDryRun: false, CancellationToken.None);
+            await TakeAsync(caller, rows, form, ownLimits, isDryRun: false, CancellationToken.None);
             await JoinGroupsAsync(caller.Tenant, rows);
         }
         return new ImportAnswer(
@@ -110,8 +123,9 @@ internal sealed class MemberImport(
         };
     }
 
-    /// <summary>Everybody who can be taken by what the list says alone.</summary>
-    private static List<ReadRow> Read(ListFile list, MemberList members, bool withoutPhone)
+    /// <summary>Everybody who can be taken by what the list says, and by the numbers of the members here.</summary>
+    private static List<ReadRow> Read(
+        ListFile list, MemberList members, bool withoutPhone, ILookup<string, PersonEntry> numbered)
     {
         var (phones, numbers) = (new Dictionary<string, int>(), new Dictionary<string, int>());
         var people = new HashSet<(string? Phone, string Name, string Number)>();
@@ -138,10 +152,22 @@ internal sealed class MemberImport(
                 return Ended(MemberOutcome.Refused, fault!);
             var number = member.Membership.Number is { } given ? MemberImports.Canonical(given) : "";
             var isAnother = people.Add((member.Phone?.Value, MemberImports.NameKey(member.Name), number));
+            var known = numbered[number].ToList() is [var only] ? only : null;
+            if (known is { Number: null } && member.Phone is not null
+                && !member.Forms.Any(form => form.Value == known.Contact))
+                return Ended(MemberOutcome.Refused, new(Codes.Duplicate, "number", row["number"],
+                    MemberImports.OtherPhone(row["number"], known.Contact)));
+            // Growr's own number for somebody who has none finds the member, and is not stored.
+            if (known is { Number: null })
+                member = member with
+                {
+                    Membership = member.Membership with { Number = null },
+                    Namesakes = new(known.Id, Exist: true),
+                };
             // The first row with a phone number keeps it.
-            var noPhone = member.Phone is null
-                ? Ended(MemberOutcome.Refused, members.NoPhone(row), hasNoPhone: true)
-                : Repeated("phone", member.Phone.Value, phones, "phone number", isAnother);
+            var noPhone = member.Phone is not null
+                ? Repeated("phone", member.Phone.Value, phones, "phone number", isAnother)
+                : known is null ? Ended(MemberOutcome.Refused, members.NoPhone(row), hasNoPhone: true) : null;
             if (noPhone is not null && !(withoutPhone && noPhone.Shown!.HasNoPhone))
                 return noPhone;
             return (number.Length == 0 ? null : Repeated("number", number, numbers, "member number"))
@@ -172,14 +198,12 @@ internal sealed class MemberImport(
         }
     }
 
-    private async Task FindNamesakesAsync(TenantId tenant, List<ReadRow> rows)
+    private static void FindNamesakes(ILookup<string, PersonEntry> here, List<ReadRow> rows)
     {
-        var here = await people.AllAsync(tenant).Where(one => one.Type == UserType.Borrower)
-            .ToLookupAsync(one => MemberImports.NameKey(one.Name));
         var listed = rows.Where(row => row.Member is not null).ToLookup(row => MemberImports.NameKey(row.Member!.Name));
         for (var at = 0; at < rows.Count; at++)
         {
-            if (rows[at].Member is not { } member)
+            if (rows[at].Member is not { Namesakes: null } member)
                 continue;
             var name = MemberImports.NameKey(member.Name);
             var isRepeated = listed[name].Skip(1).Any();
@@ -203,6 +227,8 @@ internal sealed class MemberImport(
                     is [{ Refusal: null } fate] && fate.User?.Id != owner)
                 fault = new(Codes.Duplicate, "idNumber", number, FileStore.NumberIsTaken("idNumber").Message);
             if (fault is null)
+                (row.Limit, fault) = LimitColumn.Read(row.Row);
+            if (fault is null)
                 continue;
             row.Member = null;
             row.Shown = new(row.Row.Line, row.Row.Sheet, MemberOutcome.Refused) { Reason = fault };
@@ -210,7 +236,8 @@ internal sealed class MemberImport(
     }
 
     private async Task TakeAsync(
-        Caller caller, List<ReadRow> rows, ImportForm form, bool isDryRun, CancellationToken stop)
+        Caller caller, List<ReadRow> rows, ImportForm form, Dictionary<ActorId, Money> ownLimits, bool isDryRun,
+        CancellationToken stop)
     {
         foreach (var some in rows.Where(row => row.Member is not null).Chunk(MemberImports.AtOnce))
         {
@@ -223,9 +250,19 @@ internal sealed class MemberImport(
                 var added = fate.Refusal is null ? row.Details : null;
                 if (added is not null && fate.User is { } user)
                     added = await files.CompleteAsync(user, added, isDryRun);
-                var isCompleted = added is not null && fate.Outcome == MemberOutcome.Known;
-                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
+                var isSet = fate.User is { Id: var id } && ownLimits.TryGetValue(id, out var own) && own == row.Limit;
+                var limit = fate.Refusal is null && !isSet ? row.Limit : null;
+                var isCompleted = (added is not null || limit is not null) && fate.Outcome == MemberOutcome.Known;
+                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added)
+                    with { GuaranteeLimit = limit };
             }
+            if (!isDryRun)
+                await limits.SetAsync(caller.Tenant,
+                [
+                    .. from row in some
+                       where row.Shown!.GuaranteeLimit is not null
+                       select new LimitChange(row.Limit, row.Shown!.UserId),
+                ]);
         }
     }
 
@@ -267,6 +304,8 @@ internal sealed class MemberImport(
         public ImportedMember? Member { get; set; } = Member;
 
         public FileDetails? Details { get; set; }
+
+        public Money? Limit { get; set; }
 
         public MemberImportRow? Shown { get; set; }
     }

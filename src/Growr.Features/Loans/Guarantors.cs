@@ -69,6 +69,15 @@ internal sealed class Guarantors(
     public async Task<List<GivenGuarantee>> GivenAsync(TenantId tenant, ActorId person) =>
         await GivenAsync(person, await LoansAsync(tenant, person));
 
+    /// <summary>The guarantees of all members, one member after the other.</summary>
+    public async IAsyncEnumerable<(ActorId Guarantor, GivenGuarantee Given)> AllAsync(TenantId tenant)
+    {
+        var people = await store.ReadAsync(new(SelectPeople, tenant.Value), row => new ActorId(row.GetString(0)));
+        foreach (var person in people)
+            foreach (var given in await GivenAsync(tenant, person))
+                yield return (person, given);
+    }
+
     /// <summary>Why no new loan or guarantee of a person can begin; null if they can.</summary>
     public async Task<GuaranteeDebt?> DebtAsync(TenantId tenant, ActorId person)
     {
@@ -193,6 +202,9 @@ internal sealed class Guarantors(
         """INSERT INTO guarantee_loans ("UserId", "Loan", "TenantId") VALUES (@p1, @p2, @p3) ON CONFLICT DO NOTHING""";
 
     private const string Select = """SELECT "Loan" FROM guarantee_loans WHERE "UserId" = @p1""";
+
+    private const string SelectPeople =
+        """SELECT DISTINCT "UserId" FROM guarantee_loans WHERE "TenantId" = @p1 ORDER BY 1""";
 }
 
 internal sealed record GivenGuarantee(LoanView Loan, GuaranteeView Guarantee)

@@ -36,13 +36,16 @@ internal sealed class People(AccountsStore store, UserAccounts users, NameSearch
     }
 
     /// <summary>Everybody of an organization, in no order.</summary>
-    public async IAsyncEnumerable<PersonEntry> AllAsync(TenantId tenant)
+    public IAsyncEnumerable<PersonEntry> AllAsync(TenantId tenant) => AccountsAsync(tenant).Select(PersonEntry.Of);
+
+    /// <inheritdoc cref="AllAsync"/>
+    public async IAsyncEnumerable<User> AccountsAsync(TenantId tenant)
     {
         var ids = await store.DoAsync(db =>
-            db.Users.Where(row => row.TenantId == tenant.Value).Select(row => new ActorId(row.Id)).ToListAsync());
+            db.Users.Where(row => row.TenantId == tenant.Value).Select(row => row.Id).ToListAsync());
         foreach (var some in ids.Chunk(AtOnce))
-            foreach (var person in (await FindAsync(tenant, some)).Values)
-                yield return person;
+            foreach (var user in (await UsersAsync(tenant, some)).Values)
+                yield return user;
     }
 
     private const int AtOnce = 500;

@@ -33,6 +33,7 @@ internal sealed record PersonEntry(
         )
         {
             Number = user.Membership?.Number is { } number ? Reference.Canonical(number) : null,
+            ShownNumber = ShortNumber.Of(user),
         };
 
     /// <summary>The name as searches compare it.</summary>
@@ -40,6 +41,9 @@ internal sealed record PersonEntry(
 
     /// <summary>By which the organization knows a member; null for none.</summary>
     public string? Number { get; init; }
+
+    /// <summary>That number, or else the <see cref="ShortNumber"/>. An index has it without its dashes.</summary>
+    public string ShownNumber { get => field ?? Number ?? ShortNumber.Of(Id.Value); init; }
 
     public bool HasCard => Core.Contact.Stored(Contact).IsCard;
 

@@ -49,7 +49,6 @@ internal sealed record ShownSheet(
         var rows = sheet.Lines.Select(RowOf).Distinct().ToList();
         var loans = (await call.Node.ListsAsync(call.Tenant)).Read(sql => Tables.Loans.Find(sql, rows));
         var people = await call.Get<People>().BorrowersAsync(call.Tenant, loans.Values.Select(loan => loan.UserDid));
-        var members = await call.Get<People>().UsersAsync(call.Tenant, people.Values.Select(person => person.Id.Value));
         var (isOpen, lines) = (sheet.Status == SheetStatus.Open, new List<ShownLine>());
         foreach (var line in sheet.Lines)
             lines.Add(new(line.LoanKey, people.GetValueOrDefault(loans[RowOf(line)].UserDid)?.Name, line.Loan.Due,
@@ -58,9 +57,7 @@ internal sealed record ShownSheet(
                 line.Reason is { } box ? await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, box) : null)
             {
                 LoanNumber = await NumberAsync(call, loans[RowOf(line)]),
-                MemberNumber = people.GetValueOrDefault(loans[RowOf(line)].UserDid) is { } member
-                    ? ShortNumber.Of(members[member.Id.Value])
-                    : null,
+                MemberNumber = people.GetValueOrDefault(loans[RowOf(line)].UserDid)?.ShownNumber,
             });
         foreach (var (at, line) in sheet.Lines.Index())
             if (line.Loan.Guarantee is { } guarantee)

@@ -16,6 +16,7 @@ namespace Growr.Web.Endpoints;
 internal sealed class ExportEndpoint(CallerReader callers, Gate gate, OrganizationDownload download) : IEndpoint
 {
     private const string Path = "/export";
+    private static readonly string[] Names = [.. ExportTables.Names, .. RegisterTables.Names];
     private readonly FairQueue _turns = new(AtOnceMax, TimeProvider.System, isScarce: true, ceiling: Ceiling);
 
     public IEnumerable<HttpRoute> Routes =>
@@ -41,12 +42,12 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
         }
         var name =
             file.Split('.') is [var wanted, "csv" or "xlsx"]
-            && ExportTables.Names.Contains(wanted)
+            && Names.Contains(wanted)
                 ? wanted
                 : throw new HttpProblem(
                     StatusCodes.Status404NotFound,
                     Codes.NotFound,
-                    $"There is no such export. There are {string.Join(", ", ExportTables.Names)}, "
+                    $"There is no such export. There are {string.Join(", ", Names)}, "
                         + $"each as .csv and .xlsx, such as {Path}/payments.csv."
                 );
         IDisposable? turn = null;
@@ -56,11 +57,16 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
             var table = await gate.HandleFileAsync(caller, use, async call =>
             {
                 RequireWholeOrganization(call);
+                var isOfToday = RegisterTables.Names.Contains(name);
+                if (isOfToday && http.Request.Query.Count > 0)
+                    throw Invalid($"The export {name} shows today, and takes no parameters.");
                 var (from, until) = Period(http.Request.Query);
                 var view = ViewOf(http.Request.Query);
                 turn = await _turns.EnterAsync(call.Tenant, AtOnceMax, isEssential: false, http.RequestAborted)
                     ?? throw Busy(http);
-                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, view);
+                return await (isOfToday
+                    ? RegisterTables.ReadAsync(call, name)
+                    : ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, view));
             });
             // Until the first row is there, a fault can still be answered as one.
             await using var rows = table.Rows.GetAsyncEnumerator(http.RequestAborted);

@@ -83,6 +83,10 @@ internal sealed class MemberImports(
             ? digits
             : text;
 
+    public static string OtherPhone(string? number, string? phone) =>
+        $"Member {number} is here with another phone number, {phone}. Correct the list, or change the number with "
+            + "requestContactChange.";
+
     private async Task<(MemberFate Fate, UserRow? Row)> TakeAsync(
         AccountsDb db,
         TenantId tenant,
@@ -100,12 +104,7 @@ internal sealed class MemberImports(
         if (member.Phone is null || (row is not null && numbered is not null && users.ContactOf(numbered).IsCard))
             return await WithoutPhoneAsync();
         if (numbered is not null && numbered != row)
-            return Refused(
-                "number",
-                $"Member {member.Membership.Number} is here with another phone number, "
-                    + $"{users.Shown(numbered).SignsInWith}. Correct the list, or change the number with "
-                    + "requestContactChange."
-            );
+            return Refused("number", OtherPhone(member.Membership.Number, users.Shown(numbered).SignsInWith));
         if (row is null)
             return (new MemberFate(MemberOutcome.New), Add(db, tenant, member, known, number, locale));
         if (OtherOwner(row, member, number) is not { } shared)

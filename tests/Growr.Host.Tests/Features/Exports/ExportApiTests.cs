@@ -84,6 +84,7 @@ public sealed class ExportApiTests(LendingHouse house)
                     ("payments.csv?untl=2026-01-01", HttpStatusCode.BadRequest, "untl"),
                     ("journal.csv?basis=money", HttpStatusCode.BadRequest, "accrual or cash"),
                     ("journal.csv?chart=basic", HttpStatusCode.BadRequest, "full chart"),
+                    ("members.csv?until=2026-01-01", HttpStatusCode.BadRequest, "shows today"),
                     ("loans.csv?rows=1.1.0", HttpStatusCode.BadRequest, "one kind of row"),
                 ]
         )
@@ -99,10 +100,10 @@ public sealed class ExportApiTests(LendingHouse house)
         );
     }
 
-    private static Task<HttpResponseMessage> AskAsync(ApiClient client, string path, HttpMethod? method = null) =>
+    internal static Task<HttpResponseMessage> AskAsync(ApiClient client, string path, HttpMethod? method = null) =>
         client.SendAsync(null, method: method ?? HttpMethod.Get, to: new Uri(client.Endpoint, $"/export/{path}"));
 
-    private static async Task<List<Dictionary<string, string>>> RowsAsync(ApiClient client, string path)
+    internal static async Task<List<Dictionary<string, string>>> RowsAsync(ApiClient client, string path)
     {
         using var answer = await AskAsync(client, path);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);

@@ -197,13 +197,13 @@ public sealed class CollateralStoryTests(LendingHouse house)
         loan, CollateralKind.Vehicle, Plate, Kes("8000"), (await lender.LoanAsync(loan)).AppliedOn,
         RateE4.FromPercent(50));
 
-    private static async Task<Lender> SecuredAsync(Lender lender)
+    internal static async Task<Lender> SecuredAsync(Lender lender)
     {
         lender.Project = await lender.ProjectAsync("Secured", security: new(0, RateE4.FromPercent(50)));
         return lender;
     }
 
-    private static async Task<LoanKey> PledgedAsync(Lender lender, Member borrower)
+    internal static async Task<LoanKey> PledgedAsync(Lender lender, Member borrower)
     {
         var loan = await lender.DraftAsync(borrower);
         await lender.DoAsync(await MotorbikeAsync(lender, loan));

@@ -22,7 +22,7 @@ internal static class TwinLaw
     private static readonly string[] OtherColumns =
     [
         // Each office has its own keys, and its own order of pledges.
-        "Loan", "Payment", "Entry", "Phone", "Investor", "Guarantor", "Document",
+        "Loan", "Payment", "Entry", "Phone", "Investor", "Guarantor", "Document", "Loan number", "Member number",
         // These tell the history.
         "Recorded at", "Made by", "Confirmed by", "Text", "Reference",
         // Payments of one day share its interest in the order of their entry. The purses compare them one by one.

@@ -62,7 +62,8 @@ internal static partial class PortalTexts
         var history = File.ReadAllText(Path.Combine(Sources.Root, "src", "Growr.Actors", "Books", "LoanBook.cs"));
         return
         [
-            .. shown.SelectMany(Enum.GetNames), .. ExportTables.Names, .. AllBooks.Kinds.Select(kind => kind.Name),
+            .. shown.SelectMany(Enum.GetNames), .. ExportTables.Names, .. RegisterTables.Names,
+            .. AllBooks.Kinds.Select(kind => kind.Name),
             $"{ArrivalStatus.Unchecked}", $"{ArrivalStatus.Returning}",
             .. typeof(ApprovalRule).GetFields().Select(rule => rule.Name).Except([ApprovalRule.RelaxingPolicy.Name]),
             .. Enum.GetNames<PayoutStatus>().Select(status => $"Payout{status}"),

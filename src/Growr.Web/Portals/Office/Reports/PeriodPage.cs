@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
+using Growr.Features.Exports;
 using Growr.Features.Reports;
 
 namespace Growr.Web.Portals.Office;
@@ -27,5 +28,6 @@ public abstract class PeriodPage : OfficePage
 
     // By way of a form, because that renews a session which has run out while the page was open.
     internal void Export(SentForm form, DateOnly from, DateOnly until) =>
-        Visit.GoTo($"export/{form.Id("table")}.{form.Id("format")}?from={from:O}&until={until:O}");
+        Visit.GoTo($"export/{form.Id("table")}.{form.Id("format")}"
+            + (RegisterTables.Names.Contains(form.Id("table")) ? "" : $"?from={from:O}&until={until:O}"));
 }
