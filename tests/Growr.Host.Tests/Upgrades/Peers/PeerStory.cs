@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
@@ -198,7 +199,12 @@ internal sealed class PeerStory : IAsyncDisposable
         _clock.Advance(TimeSpan.FromDays(1));
         foreach (var tenant in (TenantId[])[Desk.Tenant, _keeper.Tenant])
             await new EndOfDay(_lender.Node, tenant).CloseAsync(_clock.Today.AddDays(-1));
-        await _deal.UntilAsync(() => _deal.Warnings.Contains("BREACH"));
+        // The fund can work out a breach before the lender has stated it.
+        await _deal.UntilAsync(async () =>
+        {
+            var stated = await _deal.Investor.AskAsync($"remoteIntent({Id}) {{ statement }}");
+            return Statement.ReadStored(stated.Text("statement")!).Health!.State != HealthState.Good;
+        });
         await AgreeAsync("waiveRemoteBreach", $"until: \"{_clock.Today.AddDays(5):O}\"");
         await HearsAsync("waiveBreach");
         await AgreeAsync("changeRemoteDetails", "investorAddress: \"9900 1122\", contact: \"desk@heron.example\"");
