@@ -21,6 +21,8 @@ internal static class PlainCheck
         ["AnotherHolder"] = "The credentials belong to another wallet, not to the borrower's.",
         ["HolderOfAnother"] = "The credentials belong to another person with an account here.",
         ["IssuerNotTrusted"] = "The project does not trust the issuer of this credential.",
+        ["NotIssued"] = "The issuer has not issued this credential. Its former host may have made it.",
+        ["IssuerUnresolved"] = "The credential's issuer cannot be reached. Try again later.",
         ["TooOld"] = "This credential is older than the project allows. Ask its issuer for a new one.",
         ["InstalmentTooHigh"] = "The payments of this loan and of any other loans take too much of the income.",
         ["DebtInOtherCurrency"] = "A debt in another currency could not be compared with the income.",

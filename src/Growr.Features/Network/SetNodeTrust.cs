@@ -18,6 +18,9 @@ internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<Netwo
     {
         var (did, store, standings) = (Did.Trim(), call.Get<AccountsStore>(), call.Get<NodeStandings>());
         Check(did, call.Get<OwnNetwork>());
+        if (Trust == NodeTrust.Trusted && await call.Get<KnownOrganizations>().FindAnyAsync(did) is not null
+            && await call.Get<KnownNodes>().FindAsync(did) is null)
+            throw RefusedError.Invalid("did", "This is the DID of a lender. Give the DID of its host.");
         await store.DoAsync(async db =>
         {
             var row = await db.NodeAsync(did);
@@ -38,7 +41,8 @@ internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<Netwo
     {
         network.Require();
         if (!SignedForm.IsDid(did))
-            throw RefusedError.Invalid("did", "This is not the DID of a node. It begins with did:key:z6Mk.");
+            throw RefusedError.Invalid(
+                "did", "This is not the DID of a node. Check each of its 56 characters. It begins with did:key:z6Mk.");
         if (did == network.Did) throw RefusedError.Invalid("did", "This is the DID of your own node.");
         if (Trust == NodeTrust.Introduced)
             throw RefusedError.Invalid("trust", "Only a trusted node can introduce another one.");

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Investing;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Marketplace.Remote.RemoteIntentCommands;
 using static Growr.Actors.Marketplace.Remote.RemoteIntentEvents;
@@ -93,6 +94,12 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
 
     /// <summary>The senior terms of a round's contract, whatever the lender states now; null without any.</summary>
     public SeniorPromise? PromiseOf(IntentId? round) => Promised?.FirstOrDefault(one => one.Id == round)?.Promise;
+
+    /// <summary>Whether some rounds include the signature that the investor gave last, if any.</summary>
+    public bool IsSignedIn(IEnumerable<StatedIntent> rounds) =>
+        Agreed is not { Action: RemoteAction.SignContract, Before.Id: var signed }
+        || rounds.Any(round => round.Id == signed
+            && round.Status is not (IntentStatus.Requested or IntentStatus.Invited or IntentStatus.Confirmed));
 
     public static RemoteIntent Empty(EntityId id) => new();
 
@@ -190,8 +197,10 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
 
     private IEnumerable<IRemoteIntentEvent> Note(Hear heard, EventMeta meta)
     {
-        if (heard.Facts != Latest)
-            yield return new StatementHeard(meta, heard.Facts, KnowsLess(heard.Facts, heard.Refused));
+        // A former host could state a version or a sum that the present one never reaches.
+        if (heard.Facts != Latest || (heard.Supersedes && IsBehind))
+            yield return new StatementHeard(
+                meta, heard.Facts, !heard.Supersedes && KnowsLess(heard.Facts, heard.Refused));
         if (Step is not null && Step.Id == heard.Answers)
             yield return new StepEnded(meta, null);
     }

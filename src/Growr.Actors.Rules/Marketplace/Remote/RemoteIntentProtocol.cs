@@ -137,6 +137,11 @@ public static class RemoteIntentCommands
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? Refused { get; init; }
+
+        /// <summary>True if the kept statement is a former host's, and the investor misses none of its entries.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool Supersedes { get; init; }
     }
 
     /// <summary>The lender has refused a step. The refusal is encrypted, because it may quote the step.</summary>

@@ -20,6 +20,10 @@ public sealed record Cosignature(
     [JsonConverter(typeof(PeerJson.NullIfMalformed<string>))]
     public string? Node { get; init => field = value is not null && SignedForm.IsDid(value) ? value : null; }
 
+    /// <summary>When the witness first named that host after another, in Unix seconds.</summary>
+    [JsonConverter(typeof(PeerJson.NullIfMalformed<long?>))]
+    public long? Since { get; init; }
+
     /// <summary>The signed text, which is passed on unchanged.</summary>
     [JsonIgnore]
     public string Text { get; private init; } = "";
@@ -34,13 +38,21 @@ public sealed record Cosignature(
     /// <summary>Books only grow, so they tell the order within one second.</summary>
     public bool IsAfter(Cosignature other) => (Iat, Blocks).CompareTo((other.Iat, other.Blocks)) > 0;
 
+    /// <summary>A witness that has gone back to a backup names a former host again, but since an earlier time.
+    /// </summary>
+    public bool Replaces(Cosignature held) => IsAfter(held) && !(Node != held.Node && Since < held.Since);
+
     private long Blocks => Books.Sum(book => (long)book.LengthBlocks);
 
     public static Cosignature Sign(
         ISigner witness, string organization, IReadOnlyList<CosignedHead> books, DateTimeOffset now,
-        string? node = null)
+        string? node = null, long? since = null)
     {
-        var unsigned = new Cosignature(witness.Did(), now.ToUnixTimeSeconds(), organization, books) { Node = node };
+        var unsigned = new Cosignature(witness.Did(), now.ToUnixTimeSeconds(), organization, books)
+        {
+            Node = node,
+            Since = since,
+        };
         return unsigned with { Text = SignedForm.Sign(Type, unsigned, witness) };
     }
 

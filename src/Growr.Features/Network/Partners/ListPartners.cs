@@ -37,9 +37,12 @@ internal sealed record Partner(
         var url = known?.Node is { Domain: { } domain, Manifest.Web: { } web } && DidWeb.TryPlace(web, out var place)
             ? $"{place.Scheme}://{domain}/"
             : null;
+        // The names of a lender that has moved are learned without being set.
+        var isLearned = known is { Manifest.MovedAt: not null }
+            && SetPartner.ProvenWeb(known.Manifest, known.Node.Domain) is not null;
         return new(
             row.Did, row.Name, url, isHere, [.. row.Categories.Split(' ', StringSplitOptions.RemoveEmptyEntries)],
-            row.Categories != "" && known?.Manifest.Web is { } claimed && claimed != row.Web,
+            row.Categories != "" && known?.Manifest.Web is { } claimed && claimed != row.Web && !isLearned,
             isAdmin ? row.RecordQuestions : null, isAdmin ? row.DebtQuestions : null, row.IsRemoved);
     }
 }

@@ -59,8 +59,8 @@ internal sealed class LenderVisit(
         if (investor is null && !await ledgers.BindAsync(deals))
             return Intake.None;
         await TellAsync(met, deals);
-        // The host has changed since this visit began.
-        if (deals.Exists(deal => deal.NodeDid != visit.Node.Did))
+        // What a former host is told would be lost, so steps and lines wait for the right one.
+        if (!await lenders.IsAtAsync(met, visit.Node))
             return Intake.None;
         var (intake, givenUp) = (Intake.None, new List<RemoteIntentCommands.GiveUp>());
         foreach (var deal in deals.Where(one => one.State.Step is not null))
@@ -68,9 +68,6 @@ internal sealed class LenderVisit(
             if (ObstacleOf(deal, investor) is { } obstacle)
                 givenUp.Add(new(
                     deal.Entity, NewId(), ActorId.System, deal.State.Step!.Id, intents.Seal(deal.Id, obstacle)));
-            // It waits for the right host.
-            else if (deal.State.Step!.Commits && deal.Lender.Hosts.IsDisputed)
-                continue;
             else if (await DeliverAsync(visit, deal, investor!) is { } answer)
                 intake |= await statements.TakeAsync(visit, met, answer, deal);
         }

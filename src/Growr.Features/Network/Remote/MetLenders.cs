@@ -33,6 +33,11 @@ internal sealed class MetLenders(AccountsStore store, KnownOrganizations organiz
             }).Entity);
     }
 
+    /// <summary>Whether a node is the lender's host, and no trusted witness names another.</summary>
+    public async Task<bool> IsAtAsync(MetLenderRow met, KnownNode node) =>
+        await organizations.FindAnyAsync(met.OrganizationDid) is { Hosts: { IsDisputed: false } hosts }
+        && hosts.Present == node.Did;
+
     public Task<MetLenderRow?> FindAsync(string organizationDid, ActorId investor) =>
         store.DoAsync(async db => await db.MetLenders.FindAsync(organizationDid, investor.Value));
 

@@ -91,6 +91,16 @@ internal sealed class RemoteLines(GrowrNode node, RemoteIntents intents, RemoteP
         return kept.Sum(entry => entry.Receipt is null && lacking.Contains(entry.Key));
     }
 
+    /// <inheritdoc cref="RemoteIntentCommands.Hear.Supersedes"/>
+    public async Task<bool> SupersedesAsync(RemoteDeal deal, Statement statement)
+    {
+        if (deal is not { Lender.Hosts.ChangedAt: { } changedAt, State.Kept: { } kept }
+            || await papers.KeptAtAsync(deal, kept) > changedAt || !deal.State.IsSignedIn(statement.Intents))
+            return false;
+        var ledger = Ledger.Of(await FactsAsync(deal, await papers.StatementAsync(deal, kept), statement));
+        return !ledger.Items.Any(item => item.State is ItemState.Changed or ItemState.Disputed);
+    }
+
     /// <summary>The lines that the lender takes and its newest statement does not repeat, oldest first.</summary>
     public async Task<List<LedgerLine>> UnsentAsync(RemoteDeal deal) =>
         deal.State.Lines is null || await papers.StatementAsync(deal, deal.State.Latest) is not { } latest ? [] :

@@ -24,6 +24,10 @@ internal sealed class RemotePapers(AccountsStore store, RemoteIntents intents, T
     public async Task<bool> IsHalfFullAsync(RemoteDeal deal) =>
         await store.DoAsync(db => CharsOfDayAsync(db, deal)) > CharsPerDayMax / 2;
 
+    /// <summary>When a statement was first kept.</summary>
+    public Task<DateTimeOffset?> KeptAtAsync(RemoteDeal deal, StatementFacts facts) =>
+        store.DoAsync(async db => (await db.RemotePapers.FindAsync(deal.Id, false, facts.Digest))?.At);
+
     public Task<string?> TextAsync(RemoteDeal deal, string? digest) =>
         FindAsync<string>(deal, isContract: false, digest);
 

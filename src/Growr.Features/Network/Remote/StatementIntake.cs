@@ -15,7 +15,7 @@ namespace Growr.Features.Network.Remote;
 internal sealed class StatementIntake(
     RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
     NetworkMetrics metrics, TimeProvider clock, Holders holders, AttemptLimits limits, AccountKeys keys,
-    RemoteLines lines, FollowedBooks books, WarningJob warnings)
+    RemoteLines lines, FollowedBooks books, WarningJob warnings, MetLenders lenders)
 {
     /// <param name="visit">The visit that brought them.</param>
     /// <param name="met">Whose they are.</param>
@@ -25,6 +25,9 @@ internal sealed class StatementIntake(
     {
         var (did, intake) = (calls.KeyOf(new(met.HolderId), met.OrganizationDid).Did(), Intake.None);
         var stated = new HashSet<ProjectKey>();
+        // A former host can hold back its answer until it has been left.
+        if (!await lenders.IsAtAsync(met, visit.Node))
+            return intake;
         if (sent.Statements.Count > RemoteIntents.ProjectsMax
             && sent.Statements.Count > RemoteIntents.ProjectsMax + (await intents.OfAsync(met)).Count)
             return Refused();
@@ -79,8 +82,9 @@ internal sealed class StatementIntake(
                 await TellAsync(Notice.RemoteLoanTermsChanged, "new loan terms", deal, facts);
         }
         var refused = isNew ? await lines.RefusedPaymentsAsync(deal, statement) : null;
-        await intents.SendAsync(Heard(deal, facts) with { Answers = step, Refused = refused });
-        if (isNew) warnings.Wake(MembershipRules.Node);
+        var supersedes = facts != deal.State.Kept && await lines.SupersedesAsync(deal, statement);
+        await intents.SendAsync(Heard(deal, facts) with { Answers = step, Refused = refused, Supersedes = supersedes });
+        if (isNew || supersedes) warnings.Wake(MembershipRules.Node);
         return isNew ? intake | Intake.News : intake;
     }
 

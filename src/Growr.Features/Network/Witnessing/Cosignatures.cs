@@ -24,7 +24,7 @@ internal sealed class Cosignatures(OwnNetwork network, AccountsStore store)
     public static async Task<bool> KeepAsync(AccountsDb db, Cosignature offered, TenantId? own = null)
     {
         var isFirst = await PutAsync(db, offered, offered.Month, held => held.IsAfter(offered), own);
-        return await PutAsync(db, offered, CosignatureRow.Newest, offered.IsAfter, own) || isFirst;
+        return await PutAsync(db, offered, CosignatureRow.Newest, offered.Replaces, own) || isFirst;
     }
 
     /// <summary>Stores for good what this mirror has signed last before it changed an organization's host.</summary>

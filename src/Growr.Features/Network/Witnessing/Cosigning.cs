@@ -69,7 +69,8 @@ internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStor
             await Cosignatures.KeepLastAtHostAsync(db, last);
             if (now.ToUnixTimeSeconds() == last.Iat) now = now.AddSeconds(1);
         }
-        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now, organization.Node);
+        var since = last?.Node == organization.Node ? last.Since : now.ToUnixTimeSeconds();
+        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now, organization.Node, since);
         await Cosignatures.KeepAsync(db, signed);
         return signed;
     }

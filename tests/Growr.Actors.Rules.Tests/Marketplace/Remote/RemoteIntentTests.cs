@@ -80,6 +80,29 @@ public sealed class RemoteIntentTests
     }
 
     [Fact]
+    public void A_statement_that_supersedes_a_former_hosts_counts_whatever_that_one_has_stated()
+    {
+        var present = Said(IntentStatus.Signed);
+        var behind = At(IntentStatus.Signed)
+            .After(Heard(Said(IntentStatus.Funded) with { Version = long.MaxValue })).After(Heard(present));
+        Assert.True(behind.IsBehind);
+
+        var after = behind.After(Heard(present) with { Supersedes = true });
+
+        Assert.Equal((false, present), (after.IsBehind, after.Kept));
+    }
+
+    [Theory, InlineData(IntentStatus.Confirmed, false), InlineData(IntentStatus.Signed, true)]
+    public void A_new_host_must_know_the_investors_signature(IntentStatus status, bool knows)
+    {
+        var signed = At(IntentStatus.Confirmed).After(Signing)
+            .After(Heard(Said(IntentStatus.Signed)) with { Answers = Step });
+
+        Assert.Equal(knows, signed.IsSignedIn([new(signed.Kept!.Intent.Id, status)]));
+        Assert.False(signed.IsSignedIn([]));
+    }
+
+    [Fact]
     public void The_same_statement_stores_nothing() => Assert.Empty(Decisions.EventsOf(
         At(IntentStatus.Funded).Decide(Heard(Said(IntentStatus.Funded)), Decisions.Meta(Asking))));
 

@@ -77,6 +77,8 @@ public sealed class ReleasedFormerHostTests : IDisposable
         await Wait.UntilAsync(async () => await VerdictAsync(partner, forged[0]) != "ok");
 
         Assert.Equal(Trial("NotIssued NotIssued NotIssued", Codes.Forbidden, receipt: false), await TryAsync());
+        await Wait.ForAsync(() => partner.Admin.AskAsync("partners { isIssuerUnproven }"),
+            partners => !$"{partners}".Contains("true", StringComparison.Ordinal));
         // The entries of 1.5.0 cover the claims only of a whole credential.
         var member = await next.Public.SignedInAsync("loginByPhone", $"{PhoneOf(3)}, pin: \"{ApiClient.Pin}\"");
         Assert.Equal(Codes.VcInvalid, await member.CodeAsync(

@@ -181,6 +181,33 @@ public sealed class ForgedConflictTests : TwoHosts
         await mirror.ShowsAsync(Lender, Standing, "{score:0,warnings:[CONFLICT]}");
     }
 
+    [Fact]
+    public async Task A_witness_that_is_restored_leads_no_reader_back_but_one_that_undoes_its_choice_does()
+    {
+        var (witness, reader) = (await WitnessAsync(), Node());
+        await reader.StartAsync([.. Hosts, witness.Address], [witness.Did]);
+        await reader.ShowsAsync(Lender, "score", "{score:6}");
+        await witness.OperatorAsync();
+        await witness.BackUpAsync();
+        New.Show(Moved);
+        await witness.AcceptAsync(Lender, New);
+        await reader.ReadsAsync(Moved);
+        await witness.AcceptAsync(Lender, Old);
+        await reader.ReadsAsync(Lender);
+        await witness.AcceptAsync(Lender, New);
+        await reader.ReadsAsync(Moved);
+
+        await witness.RestoreAsync();
+        await NextSecondAsync();
+        var marker = Reporting(new ScriptedLender("Marker").Offers("p", "Hens"));
+        Old.Show(Reporting(Lender, loans: 11), marker);
+        await witness.ShowsAsync(marker, "witnessedMonths", "{witnessedMonths:1}");
+        await reader.RestartAsync();
+        await reader.ShowsAsync(marker, "witnessedMonths", "{witnessedMonths:1}");
+
+        Assert.Contains(New.Did, await reader.Public.ListAsync("networkOrganizations", "nodeDid"));
+    }
+
     [Fact, Requires(Need.Build)]
     public async Task Data_of_1_5_0_keeps_scores_and_conflicts_and_protects_an_earlier_move_also_at_a_reader_of_1_5_0()
     {

@@ -12,6 +12,7 @@ using Growr.Host.Tests.Backup.Leaving;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Growr.Node.Running;
@@ -52,6 +53,10 @@ public sealed class LeavingLenderTests
         var deal = await (await office.OfferAsync(investor)).GoAsync(Move.Request, Move.Countersign);
         var second = await office.OfferAsync(investor, name: "Solar pumps");
         await office.DeskAt(former.Gate).SendCopiesAsync(bucket.Setting);
+        // The former host invents a payment and a repayment, which the copy lacks.
+        var invented = (await deal.PayAsync("fund", 3000)).GetProperty("row").Text("key");
+        await deal.PayAsync("refund", 2000);
+        await deal.UntilAsync(() => deal.Seen.GetProperty("repaidPrincipal").Text("amount") == "2000.00");
         await fund.StopAsync();
         mails = true;
         clock.Advance(TimeSpan.FromMinutes(1));
@@ -69,9 +74,11 @@ public sealed class LeavingLenderTests
         await Wait.ForAsync(() => atWitness.GetAsync("node/network"), page => page.Text.Contains("Two hosts claim"));
         await atWitness.DoAsync("node/network", $"host:{deal.Lender}");
 
-        await deal.WarnsAsync("OTHER_HOST");
+        await deal.UntilAsync(() => deal.Warnings.Contains("OTHER_HOST"));
         Assert.Equal(JsonValueKind.Null, deal.Seen.GetProperty("payTo").ValueKind);
         Assert.Equal(Codes.IllegalState, await investor.RefusalAsync("requestRemoteInvitation", second.Asking));
+        await investor.DoAsync("changeRemoteDetails",
+            $"id: \"{deal.Id}\", password: \"{ApiClient.Password}\", contact: \"desk@heron.example\"");
         await ReadsAsync("Pay nothing until");
         var atFund = PageClient.Of(await @operator.ClientAsync());
         await Wait.ForAsync(() => atFund.GetAsync("node/network"), page => page.Text.Contains("Two hosts claim"));
@@ -82,12 +89,24 @@ public sealed class LeavingLenderTests
         await RefusesAsync(witness.Did, nodeDid, "Check that the letter is from");
         await RefusesAsync(deal.Lender, $"{nodeDid[..^1]}0", "Compare it with the lender's letter");
         await RefusesAsync(deal.Lender, witness.Did, "Check that both DIDs");
+        (await atFund.PostAsync("node/network", "trust", $"did={deal.Lender}")).Says("Give the DID of its host");
+        await deal.LookAsync();
+        Assert.Equal("CHANGE_DETAILS", deal.Seen.Text("waitingStep"));
 
         await atFund.DoAsync("node/network", $"host:{deal.Lender}");
         await ReadsAsync("has a new host");
-        await deal.UntilAsync(() => !deal.Warnings.Contains("OTHER_HOST"));
-        (await PageClient.Of(await investor.ClientAsync()).GetAsync($"invest/remote/{deal.Id}"))
-            .Says("Newer signatures of the former host do not count.");
+        await deal.UntilAsync(() => deal.Warnings.Contains("BEHIND") && deal.Seen.Text("waitingStep") is null);
+        var pages = PageClient.Of(await investor.ClientAsync());
+        Assert.All(["Newer signatures of the former host do not count.", "or made by the former host"],
+            (await pages.GetAsync($"invest/remote/{deal.Id}")).Says);
+        (await pages.GetAsync($"invest/remote/{deal.Id}/receipts/{invented}")).Says("does not have this receipt");
+        var ledger = await investor.AskAsync(
+            $"remoteIntent(id: \"{deal.Id}\") {{ ledger {{ items {{ fundingKey }} }} }}");
+        foreach (var item in ledger.GetProperty("ledger").GetProperty("items").EnumerateArray())
+            await pages.DoAsync($"invest/remote/{deal.Id}", $"agree:{item.Text("fundingKey")}");
+        await deal.UntilAsync(() => !deal.Warnings.Contains("BEHIND"));
+        Assert.Empty(deal.Seen.GetProperty("receipts").EnumerateArray());
+        Assert.Equal(JsonValueKind.Object, deal.Seen.GetProperty("payTo").ValueKind);
         await second.GoAsync(Move.Request, Move.Approve);
 
         // The fund's undo wins although its witness names the new host, and so does the undo of that.
