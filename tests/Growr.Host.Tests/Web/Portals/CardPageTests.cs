@@ -34,7 +34,8 @@ public sealed class CardPageTests(LendingHouse house)
         NewOffice.Lacks(again, "Left out");
         NewOffice.Lacks(await ConfirmedAsync(office, List), "Import th");
         (await ConfirmedAsync(office, "Name,Phone\nJohn Otieno,-")).Says("then needs a member number");
-        (await ConfirmedAsync(office, "Name,Phone,Member number\nEve Moraa,-,C-3")).Says("Member C-3 is Rose");
+        (await office.Admin.UploadAsync(Members, "import", "Name,Phone,Member number\nEve Moraa,-,C-3"))
+            .Says("Member C-3 is Rose");
         (await office.CheckAsync("""
             Name,Phone,Loan amount,Date issued,Term,Next due date,Principal owed
             Mary Otieno,0722555001,24000,2025-06-15,12,2026-01-15,12500
