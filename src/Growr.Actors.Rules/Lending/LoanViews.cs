@@ -135,14 +135,18 @@ public static class LoanViews
     internal static string NameOf(LoanStatus? status) =>
         JsonNamingPolicy.SnakeCaseUpper.ConvertName(status?.ToString() ?? "None");
 
-    private static Money DueToday(LoanAccount account)
+    private static Money DueToday(LoanAccount account) =>
+        account.Sum(one => one.PayBy <= account.AsOf ? one.Outstanding : account.Zero)
+        + DueBesideInstalments(account, account.AsOf);
+
+    /// <summary>The risk deposit until a day, and refunds that are owed again.</summary>
+    internal static Money DueBesideInstalments(LoanAccount account, DateOnly until)
     {
-        var deposit = account.DepositDueOn(account.AsOf);
+        var deposit = account.DepositDueOn(until);
         // A deposit that went back and then bounced is both unpaid and owed again.
-        var beside = account.OverdrawnDueOn is null
+        return account.OverdrawnDueOn is null
             ? deposit
             : Money.Max(account.Overdrawn, account.CreditOverdrawn + deposit);
-        return account.Sum(one => one.PayBy <= account.AsOf ? one.Outstanding : account.Zero) + beside;
     }
 
     private static ScheduleLine Line(LoanAccount? account, Instalment one) =>

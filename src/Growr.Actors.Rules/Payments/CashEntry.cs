@@ -44,6 +44,10 @@ public sealed record CashFacts(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public HeldFor? HeldFor { get; init; }
 
+    /// <summary>ID of the member whose money a HELD entry is; null if it names none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ActorId? MemberId { get; init; }
+
     /// <summary>True for held money that came in one transfer with repayments, and lowers its rest.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfTransfer { get; init; }
@@ -162,6 +166,9 @@ public enum HeldFor
 
     /// <summary>It has to be passed on to somebody else.</summary>
     PassingOn,
+
+    /// <summary>A list of repayments had more for a member than was due.</summary>
+    NotOwed,
 }
 
 /// <summary>Whether an entry of the cash book counts.</summary>

@@ -92,6 +92,10 @@ public static class CashFloatCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool SharesReference { get; init; }
 
+        /// <summary>True posts it at once. The sender has checked the approval.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsApproved { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with
         {
             Today = default, Collected = null, SharesReference = false, Facts = Facts with { IsOfTransfer = false },

@@ -20,6 +20,8 @@ public static class CashProposals
                 ?? HeldMoney.FaultOf(book.Entries, entry.Facts)) is { } fault => fault,
             ProposeEntry { Collected: { } collected } entry
                 when HolderFault(entry.Facts, book.HeldOf(collected)) is { } fault => fault,
+            ProposeEntry { IsApproved: true } entry => Accept<ICashFloatEvent>(
+                new EntryProposed(meta, entry.Key, entry.Facts), new ProposalDecided(meta, entry.Key, true)),
             ProposeEntry entry => Accept<ICashFloatEvent>(new EntryProposed(meta, entry.Key, entry.Facts)),
             ProposeReversal wanted => book.Entries.Find(entry => entry.Key == wanted.Key) switch
             {

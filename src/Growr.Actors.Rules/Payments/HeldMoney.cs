@@ -52,6 +52,8 @@ public sealed record HeldMoney(CashEntry Entry, Money Rest)
             Refusal.Invalid("heldFor", "Say why the money is held. Other entries have no such reason."),
         _ when facts.HeldKey is not null != (facts.Kind == CashEntryKind.HeldPayout) =>
             Refusal.Invalid("heldKey", "Name the held money that was paid out. Other entries name none."),
+        { MemberId: not null, Kind: not CashEntryKind.Held } =>
+            Refusal.Invalid("memberId", "Only held money can name a member."),
         { Kind: not (CashEntryKind.Held or CashEntryKind.HeldPayout) } => null,
         { Account: not (PaymentRail.Cash or PaymentRail.Bank or PaymentRail.MobileMoney) } =>
             Refusal.Invalid("account", "Money for others is held in cash, at the bank or as mobile money."),

@@ -36,11 +36,13 @@ public sealed record JointTransfer(
     /// <summary>The same, with what some entries of the cash book hold of it.</summary>
     public JointTransfer Less(IEnumerable<CashEntry> entries) => this with
     {
-        Held = entries.Select(entry => entry.Facts)
-            .Where(facts => IsIncoming && facts.IsOfTransfer && facts.Account == Rail && facts.On == On
-                && facts.Amount.Currency == Total.Currency && Reference.IsSame(facts.Reference, Proof))
+        Held = entries.Select(entry => entry.Facts).Where(Includes)
             .Aggregate((Money?)null, (sum, facts) => sum + facts.Amount ?? facts.Amount),
     };
+
+    /// <summary>Whether an entry of the cash book holds some of its money.</summary>
+    public bool Includes(CashFacts facts) => IsIncoming && facts.IsOfTransfer && facts.Account == Rail && facts.On == On
+        && facts.Amount.Currency == Total.Currency && Reference.IsSame(facts.Reference, Proof);
 
     /// <summary>Why an amount cannot be taken from its rest.</summary>
     public Refusal? RestFault(Money amount) => amount.Currency != Total.Currency || amount > Rest
@@ -98,6 +100,7 @@ public sealed record BouncedRest(Money Amount, DateOnly On);
 /// <param name="Amount">Its share of the transfer.</param>
 public sealed record TransferPart(PaymentKey PaymentKey, LoanKey LoanKey, Money Amount)
 {
-    internal bool Is(string holder) =>
-        holder.EndsWith($"/{EntityKinds.Payments}/{PaymentKey}", StringComparison.Ordinal);
+    // Each new part is compared with all others, so the first test makes no string.
+    internal bool Is(string holder) => holder.EndsWith(PaymentKey.Value, StringComparison.Ordinal)
+        && holder.EndsWith($"/{EntityKinds.Payments}/{PaymentKey}", StringComparison.Ordinal);
 }

@@ -35,8 +35,8 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
                 numbers.Add(row["member"]);
             else if (ContactOf(row["phone"], lender.Country) is { } phone)
                 found.AddRange(indexed.WithContact(phone.Value));
-            else if (row["name"].Length > 0)
-                names.Add(NameKey(row["name"]));
+            else if (MemberList.NameOf(row) is { Length: > 0 } name)
+                names.Add(NameKey(name));
         found.AddRange((await people.FindAsync(lender.Id, await members.WithNumbersAsync(lender.Id, numbers))).Values);
         found.AddRange(indexed.WithCards());
         if (names.Count > 0)
@@ -50,7 +50,7 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
         _byNumber ??= _members.ToLookup(person => MemberImports.Canonical(person.Number ?? ""));
         _byPhone ??= _members.ToLookup(person => person.Contact);
         _byName ??= _members.ToLookup(person => NameKey(person.Name));
-        var (number, phone, name) = (row["member"], row["phone"], row["name"]);
+        var (number, phone, name) = (row["member"], row["phone"], MemberList.NameOf(row));
         if (MemberImports.Canonical(number) is { Length: > 0 } canonical)
             return _byNumber[canonical].ToList() is [var one]
                 ? Checked(one, "member", number)

@@ -26,6 +26,9 @@ public sealed record ImportAnswer(
     /// <inheritdoc cref="ListFile.Columns"/>
     public ImmutableArray<SentColumn> Sent { get; init; } = [];
 
+    /// <summary>Null unless it is a list of repayments.</summary>
+    internal DividedList? Transfer { get; init; }
+
     internal static ImportAnswer Asking(ListFile list) =>
         new(IsDone: false, list.Headings, ImmutableDictionary<string, int>.Empty, []) { Questions = list.Questions };
 
@@ -40,6 +43,11 @@ public sealed record ImportAnswer(
         json.WritePropertyName("columns");
         JsonSerializer.Serialize(
             json, Columns.Select(one => one with { Meaning = language.Say(one.Meaning) }), Options);
+        if (Transfer is not null)
+        {
+            json.WritePropertyName("transfer");
+            JsonSerializer.Serialize(json, Transfer with { Problem = Transfer.Problem?.In(language) }, Options);
+        }
         json.WriteStartArray("rows");
         foreach (var row in Rows)
         {
@@ -80,6 +88,11 @@ public sealed record ImportAnswer(
             Warning = loan.Warning is null ? null : language.Say(loan.Warning),
             InstalmentNote = loan.InstalmentNote is null ? null : language.Say(loan.InstalmentNote),
             GuarantorNote = loan.GuarantorNote is null ? null : language.Say(loan.GuarantorNote),
+        },
+        RepaymentImportRow repayment => repayment with
+        {
+            Reason = repayment.Reason?.In(language),
+            Warning = repayment.Warning is null ? null : language.Say(repayment.Warning),
         },
         _ => row,
     };

@@ -60,10 +60,7 @@ internal sealed record ImportForm
                         $"{TypedText.Quoted(key)} is not the key of a project. Copy it from projects."
                     )
                 : null,
-            On =
-                fields("on") is not { } day ? null
-                : TypedDate.TryRead(day, out DateOnly on, out var problem) ? on
-                : throw RefusedError.Invalid("on", problem),
+            On = Day(fields, "on"),
         };
 
     public StatementHints Hints(Currency currency, DateOnly today, string timeZone) =>
@@ -86,7 +83,12 @@ internal sealed record ImportForm
             + $"them a plain heading in `columns`, or an empty one to leave it out.");
     }
 
-    private static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>
+    public static DateOnly? Day(Func<string, string?> fields, string name) =>
+        fields(name) is not { } text ? null
+        : TypedDate.TryRead(text, out DateOnly day, out var problem) ? day
+        : throw RefusedError.Invalid(name, problem);
+
+    public static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>
         fields(name) is not { } text ? usual
         : bool.TryParse(text, out var flag) ? flag
         : throw RefusedError.Invalid(name, $"{TypedText.Quoted(text)} is neither true nor false. Send {name}=true.");

@@ -193,7 +193,7 @@ internal sealed partial class MemberList(string? country)
     private const int NameLengthMax = 120;
     private const int NumberLengthMax = 40;
 
-    private const string MemberNumbers =
+    internal const string MemberNumbers =
         "member no, member number, member id, member code, membership no, membership number, membership id, account "
         + "no, "
         + "account number, client no, client id, customer no, customer id, registration no, registration number, "

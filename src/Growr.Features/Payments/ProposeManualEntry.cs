@@ -1,5 +1,6 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Payments;
 
@@ -22,11 +23,12 @@ namespace Growr.Features.Payments;
 /// The same amount on the same day is still refused.</param>
 /// <param name="IsUnusual">Only for EXPENSE: true if the amount is meant, even if `expenseCheck` finds it unusual.
 /// Otherwise such an amount is refused.</param>
+/// <param name="MemberId">Only for HELD: ID of the member whose money it is.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
     ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false,
-    bool IsUnusual = false)
+    bool IsUnusual = false, ActorId? MemberId = null)
     : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)
@@ -35,6 +37,7 @@ internal sealed record ProposeManualEntry(
         {
             HeldFor = HeldFor,
             HeldKey = HeldKey,
+            MemberId = MemberId,
         };
         if (ReusesReference && Kind is not (CashEntryKind.Transfer or CashEntryKind.Held))
             throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for transfers and held money.");
@@ -43,6 +46,9 @@ internal sealed record ProposeManualEntry(
         {
             Collected = HolderId is { } holder ? await CollectedAsync(call, holder) : null,
         };
+        if (MemberId is { } member && !await IsMemberAsync(call, member)
+            && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
+            throw new RefusedError(Codes.NotFound, "No such borrower.", "memberId");
         if (!await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await Shortages.RequireHeldAsync(call, facts, HolderId);
         if (Kind == CashEntryKind.Expense && !IsUnusual
@@ -62,6 +68,10 @@ internal sealed record ProposeManualEntry(
             (await call.Node.Entities.Send(propose)).OrThrow();
         return await CashBook.EntryAsync(call, propose.EntityId, propose.Key);
     }
+
+    private static async Task<bool> IsMemberAsync(Call call, ActorId id) =>
+        (await call.Get<People>().FindAsync(call.OwnTenant, [id])).GetValueOrDefault(id)
+            is { Type: UserType.Borrower, Status: not (UserStatus.Erased or UserStatus.Left) };
 
     private async Task<Money> CollectedAsync(Call call, ActorId holder)
     {

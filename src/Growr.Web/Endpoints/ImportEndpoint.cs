@@ -5,19 +5,28 @@ using Microsoft.AspNetCore.Http;
 namespace Growr.Web.Endpoints;
 
 /// <summary>
-/// POST /imports/members and /imports/loans take what an organization has in a spreadsheet when it begins here, as the
-/// body or as the file of a form. They tell what would become of each row: only dryRun=false takes them.
+/// POST /imports/members, /imports/loans and /imports/repayments take a spreadsheet, as the body or as the file of a
+/// form. They tell what would become of each row: only dryRun=false takes them.
 /// </summary>
 internal sealed class ImportEndpoint(
-    MemberImport members, LoanImport loans, Gate gate, CallerReader callers, Uploads uploads, FileTurns files)
-    : IEndpoint
+    MemberImport members, LoanImport loans, RepaymentImport repayments, Gate gate, CallerReader callers,
+    Uploads uploads, FileTurns files) : IEndpoint
 {
-    public IEnumerable<HttpRoute> Routes => [At(MembersPath, isOfLoans: false), At(LoansPath, isOfLoans: true)];
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        At(MembersPath, MemberImport.Use, (call, file, form, _) =>
+            members.RunAsync(call.Caller, call.Scope, file, form)),
+        At(LoansPath, LoanImport.Use, (call, file, form, _) => loans.RunAsync(call.Caller, file, form)),
+        At(RepaymentsPath, RepaymentImport.Use, (call, file, form, fields) =>
+            repayments.RunAsync(call, file, form, ListedTransfer.Of(fields, call.Organization.Currency))),
+    ];
 
-    private HttpRoute At(string path, bool isOfLoans) =>
-        new(path, http => HandleAsync(http, isOfLoans)) { Name = path, UnderOwnName = OwnNameUse.Served };
+    private delegate Task<ImportAnswer> Import(Call call, SentFile file, ImportForm form, Func<string, string?> fields);
 
-    private async Task HandleAsync(HttpContext http, bool isOfLoans)
+    private HttpRoute At(string path, FileUse use, Import run) =>
+        new(path, http => HandleAsync(http, use, run)) { Name = path, UnderOwnName = OwnNameUse.Served };
+
+    private async Task HandleAsync(HttpContext http, FileUse use, Import run)
     {
         if (!HttpMethods.IsPost(http.Request.Method))
         {
@@ -25,28 +34,22 @@ internal sealed class ImportEndpoint(
             throw new HttpProblem(StatusCodes.Status405MethodNotAllowed, Codes.Validation, "POST a list here.");
         }
         var caller = await callers.ReadAsync(http);
-        var answer = await gate.HandleFileAsync(
-            caller,
-            isOfLoans ? LoanImport.Use : MemberImport.Use,
-            call => AnswerAsync(http, caller, (file, form) =>
-                isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
-            done => done.IsDone);
+        var answer = await gate.HandleFileAsync(caller, use, call => AnswerAsync(http, call, run), done => done.IsDone);
         http.Response.ContentType = "application/json; charset=utf-8";
         await answer.WriteAsync(http.Response.BodyWriter, caller.Language, http.RequestAborted);
     }
 
-    private async Task<ImportAnswer> AnswerAsync(
-        HttpContext http, Caller caller, Func<SentFile, ImportForm, Task<ImportAnswer>> run)
+    private async Task<ImportAnswer> AnswerAsync(HttpContext http, Call call, Import run)
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
         var stop = http.RequestAborted;
         try
         {
-            await uploads.ReceiveAsync(http, caller, BytesMax);
+            await uploads.ReceiveAsync(http, call.Caller, BytesMax);
             var sent = await UploadedFile.ReadAsync(http, "file");
             var form = ImportForm.Of(sent.Field);
-            return await files.WorkAsync(caller.Tenant, sent.Content, file => run(file, form), stop);
+            return await files.WorkAsync(call.Tenant, sent.Content, file => run(call, file, form, sent.Field), stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
@@ -63,6 +66,7 @@ internal sealed class ImportEndpoint(
 
     public const string MembersPath = "/imports/members";
     public const string LoansPath = "/imports/loans";
+    public const string RepaymentsPath = "/imports/repayments";
 
     private const long BytesMax = 20L * 1024 * 1024;
 }

@@ -19,6 +19,7 @@ using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Core.Pictures;
 using Growr.Host.Tests.Features.Guarantees;
+using Growr.Host.Tests.Features.Imports;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Node.Jobs;
@@ -209,6 +210,26 @@ public sealed class WhatStaysTests : IAsyncLifetime
     }
 
     private DateTimeOffset Tomorrow => Node.Now.AddDays(1);
+
+    [Fact]
+    public async Task Held_money_keeps_its_member_and_its_list_is_known_after_going_back_and_after_a_move()
+    {
+        var payroll = await Payroll.OpenAsync(_lender, _host.Clock.Today);
+        var posted = (await payroll.PostAsync(RepaymentImportTests.List)).Transfer!;
+        await using var next = new TestHost();
+
+        await GoBackAsync(await Node.BackUpAsync());
+        TestMove.Run(_host.Place, _lender.Tenant, next.Place, _host.Clock);
+        await next.StartAsync();
+
+        foreach (var lender in (Lender[])[_lender, next.Find(_lender)])
+        {
+            var again = await new Payroll(lender, payroll.PaidOn).CheckAsync(RepaymentImportTests.List);
+            Assert.Equal(3, again.Counts["KNOWN"]);
+            Assert.Equal(posted.Members.Select(member => (member.Borrower.Id, member.Held)),
+                again.Transfer!.Members.Select(member => (member.Borrower.Id, member.Held)));
+        }
+    }
 
     private async Task GoBackAsync(TestBackup backup, Func<Task>? approve = null)
     {

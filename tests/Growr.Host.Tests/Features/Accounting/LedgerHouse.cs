@@ -29,6 +29,8 @@ public sealed class LedgerHouse : IAsyncLifetime
 
     internal Lender Lender { get; private set; } = null!;
 
+    internal ApiServer Api => _api;
+
     /// <summary>The last day of the lender's first month, or of the month whose end it has passed last.</summary>
     public DateOnly MonthEnd { get; private set; }
 

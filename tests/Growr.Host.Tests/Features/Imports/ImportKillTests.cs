@@ -56,15 +56,37 @@ public sealed class ImportKillTests
                 isMore: count => count > 0
             );
         }
+        // The first 200 members repay their loans, and every tenth of them has sent more than that.
+        var repayments = Text([
+            "loan no,amount",
+            .. Enumerable.Range(1, Count / 2).Select(i => $"L-{i},{(i % 10 == 0 ? 20_000 : 10_000 + i + 150.25m)}"),
+        ]);
+        var posting = $"repayments?dryRun=false&proof=FT1&valueDate={today}";
+        await using (var growr = Start(folder))
+        {
+            var admin = await ApiOf(await growr.JsonAsync())
+                .SignedInAsync("refreshToken", $"refreshToken: \"{refresh}\"");
+            refresh = admin.Refresh;
+            var importing = $"loans?dryRun=false&on={today}&projectKey={project}";
+            Assert.Equal(Count, Sum(await SendAsync(admin, importing, loans)));
+            await KilledAsync(growr, admin, posting, repayments, "payments(first: 1)", isMore: count => count > 0);
+        }
         await using var last = Start(folder);
         var again = await ApiOf(await last.JsonAsync()).SignedInAsync("refreshToken", $"refreshToken: \"{refresh}\"");
-        Assert.Equal(Count, Sum(await SendAsync(again, $"loans?dryRun=false&on={today}&projectKey={project}", loans)));
+        Assert.Equal(Count / 2, Sum(await SendAsync(again, posting, repayments)));
+        var posted = await again.DataAsync("""
+            { payments(first: 1) { totalCount } heldMoney(first: 100) { edges { cursor } }
+              undividedTransfers { edges { cursor } } }
+            """);
+        Assert.Equal(Count / 2, posted.GetProperty("payments").GetProperty("totalCount").GetInt32());
+        Assert.Equal([Count / 20, 0],
+            posted.EnumerateObject().Skip(1).Select(list => list.Value.GetProperty("edges").GetArrayLength()));
         var told = await again.DataAsync(
             "{ members(first: 1) { totalCount } loans(first: 1) { totalCount totals { outstandingPrincipal { amount } } } }"
         );
         Assert.Equal(Count + 1, told.GetProperty("members").GetProperty("totalCount").GetInt32());
         Assert.Equal(Count, told.GetProperty("loans").GetProperty("totalCount").GetInt32());
-        var owed = Enumerable.Range(1, Count).Sum(i => 10_000 + i);
+        var owed = Enumerable.Range(Count / 2 + 1, Count / 2).Sum(i => 10_000 + i);
         Assert.Equal(
             $"{owed}.00",
             LendingHouse.TextOf(told.GetProperty("loans").GetProperty("totals")[0], "outstandingPrincipal", "amount")

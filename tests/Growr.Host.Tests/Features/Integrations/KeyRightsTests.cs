@@ -42,7 +42,11 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
         string[] open = [.. Tables, .. Tables.Select(path => Path.ChangeExtension(path, "xlsx")), "/statements"];
         var scans = $"/files/{house.Organization}";
         var scan = $"{scans}/{house.Organization}";
-        string[] files = [.. open, "/export/organization.zip", "/imports/members", "/imports/loans", scans, scan];
+        string[] files =
+        [
+            .. open, "/export/organization.zip", "/imports/members", "/imports/loans", "/imports/repayments",
+            scans, scan,
+        ];
         var others = house.Gate.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)
             .Select(route => Regex.Replace(route.Pattern, "{[^}]*}", house.Organization))
             .Concat(["/office", "/office/settings/keys"]).Except(files).ToList();

@@ -1,0 +1,86 @@
+using Growr.Actors.Statements;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Imports;
+
+/// <summary>Reads the rows of a payer's list, in their order: whose money each is, or why it is nobody's.</summary>
+internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans, Currency currency)
+{
+    public static readonly ListForm Form = new(
+        [
+            new(null, ListValue.Text,
+                "employer, company, department, bank, branch, salary, gross, net pay, balance, saving, share, date, "
+                + "month, period, type, loan amount, payroll no, payroll number, employeur, salaire, solde, epargne, "
+                + "empresa, salario, saldo, ahorro, mwajiri, mshahara, salio, akiba"),
+            new("loan", ListValue.Text,
+                "loan number, loan no, loan id, loan ref, loan account, numero de pret, numero du pret, n pret, "
+                + "numero de prestamo, numero del prestamo, namba ya mkopo, nambari ya mkopo",
+                "The number of the loan."),
+            new("amount", ListValue.Amount,
+                "amount, deduction, deducted, repayment, recovery, instalment, installment, paid, =total, montant, "
+                + "retenue, remboursement, importe, monto, descuento, cuota, kiasi, makato, marejesho",
+                "The amount that was paid for the member."),
+            new("member", ListValue.Text, $"member number, {MemberList.MemberNumbers}", "The member number."),
+            .. MemberList.Form.Columns.Where(column =>
+                column.Name is null or "firstName" or "middleName" or "lastName" or "phone" or "name"),
+        ],
+        [["member", "loan", "phone", "name", "lastName"], ["amount"]],
+        "Member number, Name, Amount",
+        RowsMax: 20_000);
+
+    private readonly Dictionary<(ActorId, LoanKey?), int> _lines = [];
+
+    // A subtotal covers the rows since the top, a note or another sum. These are the sums above those places.
+    private readonly HashSet<long> _sectionStarts = [0];
+    private long _sum;
+
+    /// <exception cref="StatementException">An amount can mean two things.</exception>
+    public RepaymentImportRow Read(ListRow row)
+    {
+        var read = new RepaymentImportRow(row.Line, row.Sheet, LoanOutcomeOfImport.Refused);
+        if (row.Problem is { } problem)
+            return read with { Reason = ImportFault.Invalid("row", row.Text, problem) };
+        var isNamed = row.HasAny("member", "loan", "phone", "name", "firstName", "lastName");
+        var (borrower, loan, nobody) = loans.Find(row, borrowers);
+        var cell = Cell.Of(row, "amount");
+        if (borrower is null && !cell.Value.Any(char.IsDigit) && (row.IsNote || !isNamed))
+            return EndOfSection("This line has no amount, so it was taken for a note.");
+        var amount = Money.Zero(currency);
+        if (MemberList.IsGiven(cell.Value) && !TryAmount(row, out amount))
+            return read with
+            {
+                Reason = cell.Fault($"{cell.QuotedValue} is not an amount in {currency}. Write it like "
+                    + $"{TypedAmount.Example(currency)}."),
+            };
+        if (borrower is null && (row.IsSum || !isNamed) && _sectionStarts.Contains(_sum - amount.MinorUnits))
+            return EndOfSection("This line was taken for a sum.");
+        if (borrower is null && row.IsSum)
+            return EndOfSection($"This line was taken for a sum, but the lines above it do not add up to {amount}. "
+                + $"Check whether one is missing.");
+        if (amount.IsZero)
+            return Ignored("This line has no amount, so nothing is posted for it.");
+        _sum += amount.MinorUnits;
+        read = read with { Amount = amount, LoanKey = loan };
+        if (borrower is null)
+            return read with { Reason = nobody };
+        return read with
+        {
+            Outcome = LoanOutcomeOfImport.New,
+            Borrower = BorrowerName.Of(borrower),
+            Warning = _lines.TryAdd((borrower.Id, loan), row.Line) ? null
+                : $"Line {_lines[(borrower.Id, loan)]} is for the same member. Their amounts are added.",
+        };
+
+        RepaymentImportRow EndOfSection(string why)
+        {
+            _sectionStarts.Add(_sum);
+            return Ignored(why);
+        }
+
+        RepaymentImportRow Ignored(string why) =>
+            read with { Outcome = LoanOutcomeOfImport.Ignored, Reason = ImportFault.Invalid("row", row.Text, why) };
+    }
+
+    private bool TryAmount(ListRow row, out Money amount) => row.TryAmount("amount", out amount)
+        && amount.Currency == currency && Math.Abs(amount.MinorUnits) <= long.MaxValue / Form.RowsMax;
+}
