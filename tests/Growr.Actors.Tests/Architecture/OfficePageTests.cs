@@ -34,7 +34,7 @@ public sealed class OfficePageTests
         string[] others =
         [
             "AfterRestore", "CredentialsPage", "ImportPreview", "ImportTemplate", "Inbox", "IssueMany", "IssuedTo",
-            "LoanPayments", "PaymentList", "RetainedPage", "SecuritySummary", "WalletPayoutPage",
+            "LoanPayments", "PaymentList", "RepaymentPreview", "RetainedPage", "SecuritySummary", "WalletPayoutPage",
         ];
         Assert.Equal(others, With("(?s)<ul class=\"rows(?:(?!</ul>).)*@foreach(?:(?!</ul>).)*<li"));
     }

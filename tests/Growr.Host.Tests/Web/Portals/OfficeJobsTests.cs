@@ -30,7 +30,7 @@ public sealed class OfficeJobsTests(CashPhoneHouse house) : IClassFixture<CashPh
         var menu = Regex.Match((await admin.GetAsync("office/money")).Html, "(?s)fold menu.*?</details>").Value;
         var links = Regex.Matches(menu, "href=\"([^\"]+)\">([^<]+)<");
 
-        Assert.Equal(6, links.Count);
+        Assert.Equal(7, links.Count);
         foreach (var link in links.Select(one => one.Groups))
         {
             Assert.Contains($"<title>{link[2].Value} ·", (await admin.GetAsync(link[1].Value)).Html);

@@ -4,11 +4,27 @@ using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Lists of loans that wait for a second admin.</summary>
+/// <summary>Lists of loans and of repayments that wait for a second admin.</summary>
 internal sealed class ImportRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Add(new InboxSource(FindAsync, WorkKind.Loans));
+        .Add(new InboxSource(FindAsync, WorkKind.Loans))
+        .Add(new InboxSource(FindRepaymentsAsync, WorkKind.Money));
+
+    private static async Task FindRepaymentsAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        if (visit.Organization!.ApprovalPolicy != ApprovalPolicy.Strict)
+            return;
+        foreach (var one in inbox.Some(await visit.AskAsync(new ListRepaymentProposals { First = InboxItems.KindMax })))
+        {
+            var sent = new ListedTransfer(one.Proof, one.ValueDate) { Total = one.TransferTotal, DueBy = one.DueBy };
+            var advice = T["Get the list from its payer, and check the statement. To agree, post it too."];
+            await inbox.AddAsync(one.ProposedBy,
+                T["A list of repayments of {0} is to be posted: {1}", one.TransferTotal, one.Proof],
+                RepaymentListPage.PathOf(sent), new InboxDetails(advice, null));
+        }
+    }
 
     private static async Task FindAsync(InboxItems inbox)
     {

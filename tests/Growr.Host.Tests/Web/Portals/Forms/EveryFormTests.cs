@@ -41,6 +41,8 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await FundScenes.PlayAsync(walk, nodes);
         await new RemoteTermsTests().PlayAsync(walk);
         await TransferTests.PlayAsync(walk);
+        await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
+            await RepaymentListPageTests.PlayAsync(walk, node);
         await CollateralStoryTests.PlayAsync(walk);
         await GuaranteePageTests.PlayAsync(walk);
         await new PledgeStoryTests().PlayAsync(walk);
