@@ -175,6 +175,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         EndDay day => EndOf(day, meta),
         MoveDueDate move => Excusing.Decide(this, move, meta),
         ExcuseEarlyDays early => Excusing.Decide(this, early, meta),
+        PauseLateness pause => Correcting.Decide(this, pause, meta),
         NoteMeeting note => Excusing.Decide(this, note, meta),
         SetMeetingStatus set => Excusing.Decide(this, set, meta),
         CorrectRefinancing correct => Refinancing.Decide(this, correct, meta),

@@ -202,6 +202,12 @@ public static class LoanCommands
     public sealed record ExcuseEarlyDays(
         EntityId EntityId, CommandId CommandId, ActorId By, DateOnly FromOn, DateOnly UntilOn) : ILoanCommand;
 
+    /// <summary>Pauses one of many loans. The sender has checked the approval. One that has ended is left out.
+    /// </summary>
+    public sealed record PauseLateness(
+        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly FromOn, DateOnly UntilOn, string Reason)
+        : ILoanCommand;
+
     /// <summary>The borrower's group meets, or has met, after a due date.</summary>
     public sealed record NoteMeeting(EntityId EntityId, CommandId CommandId, ActorId By, GroupMeeting Meeting)
         : ILoanCommand;

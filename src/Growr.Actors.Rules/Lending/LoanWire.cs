@@ -24,6 +24,7 @@ public static class LoanWire
         new("loans.reverse-return", typeof(LoanCommands.ReverseReturn)),
         new("loans.end-day", typeof(LoanCommands.EndDay)),
         new("loans.move-due-date", typeof(LoanCommands.MoveDueDate)),
+        new("loans.pause-lateness", typeof(LoanCommands.PauseLateness)),
         new("loans.excuse-early-days", typeof(LoanCommands.ExcuseEarlyDays)),
         new("loans.note-meeting", typeof(LoanCommands.NoteMeeting)),
         new("loans.set-meeting-status", typeof(LoanCommands.SetMeetingStatus)),

@@ -74,7 +74,7 @@ public sealed record HeldMoney(CashEntry Entry, Money Rest)
     }
 
     /// <summary>Why an entry cannot be reversed; null also if it is not about held money.</summary>
-    internal static Refusal? ReversalFault(IReadOnlyCollection<CashEntry> book, CashEntry entry) =>
+    public static Refusal? ReversalFault(IReadOnlyCollection<CashEntry> book, CashEntry entry) =>
         entry.Facts.Kind == CashEntryKind.HeldRepayment
             ? Refuse(Codes.IllegalState, "This money has repaid a loan. Reverse that payment instead.")
         : UsesOf(book, entry).Any()

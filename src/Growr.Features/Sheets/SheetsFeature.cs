@@ -25,7 +25,7 @@ internal sealed class SheetsFeature : IFeature
         .Service<IAssignmentFollower, GroupTransfers>().Made<ITypedCash>(running => running.Get<SheetIndex>())
         .Service<Pledges>().Made<IPledges>(running => running.Get<Pledges>())
         .Service<IGuaranteeRoom, PledgeRoom>()
-        .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind)
+        .Service<ICashLimit, AgentCashLimit>().Job<SheetJob>().Add(MeetingProposal.Kind).Add(GroupPauseProposal.Kind)
         .Carried(OpenSheet.Carry)
         .Travels(Fate.GoesBack, "groups", "sheets", "member_visits").Events(Fate.GoesBack, Sheet.Kind)
         .Travels(Fate.Split(Pledges.CarryOver), "group_members")

@@ -68,17 +68,20 @@ internal static class Correcting
             case CorrectionKind.ReleaseGuarantor:
                 return [.. Demanding.Released(loan, proposal, on, meta)];
             case CorrectionKind.Pause:
-                var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
-                var paused = account.Pause(pause);
-                return
-                [
-                    new DelinquencyPaused(meta, loan.Key, pause.FromOn, pause.UntilOn, proposal.Reason,
-                        Repaying.Reallocated(account, paused)),
-                    .. Repaying.Consequences(loan, paused, paused.AsOf, meta),
-                ];
+                return Pause(loan, new(correction.FromOn!.Value, correction.UntilOn!.Value), proposal.Reason, meta);
             default:
                 throw new UnreachableException(correction.Kind.ToString());
         }
+    }
+
+    public static Decision<ILoanEvent> Decide(Loan loan, LoanCommands.PauseLateness command, EventMeta meta)
+    {
+        var days = new DelinquencyPause(command.FromOn, command.UntilOn);
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted) || loan.Account!.Pauses.Contains(days))
+            return AlreadyDone<ILoanEvent>();
+        return PauseFault(loan, days.FromOn, days.UntilOn) is { } fault
+            ? fault
+            : Accept(Pause(loan, days, command.Reason, meta));
     }
 
     /// <summary>The loan has its earlier status again, and then becomes what its payments have made of it.</summary>
@@ -88,6 +91,17 @@ internal static class Correcting
         var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding) { KeepsRecoveries = true };
         var paidOn = after.Facts.OfType<AccountFact.Repaid>().Select(one => one.On).DefaultIfEmpty(on).Max();
         return [undone, .. Repaying.Consequences(loan.Apply(undone), after, paidOn, meta)];
+    }
+
+    private static ILoanEvent[] Pause(Loan loan, DelinquencyPause days, string reason, EventMeta meta)
+    {
+        var paused = loan.Account!.Pause(days);
+        return
+        [
+            new DelinquencyPaused(
+                meta, loan.Key, days.FromOn, days.UntilOn, reason, Repaying.Reallocated(loan.Account, paused)),
+            .. Repaying.Consequences(loan, paused, paused.AsOf, meta),
+        ];
     }
 
     private static ILoanEvent[] Waive(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)

@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts.Approving;
 internal sealed class InboxProposals(GrowrNode node, AccountsStore store)
 {
     private readonly Dictionary<string, IProposalKind> _kinds =
-        node.Features.All<IProposalKind>().ToDictionary(kind => kind.Rule.Name);
+        node.Features.All<IProposalKind>().ToDictionary(kind => kind.Name);
 
     /// <summary>Kinds with commands of their own are left out, so that nothing gets past their checks.</summary>
     public async Task<List<ProposalRow>> OpenAsync(TenantId tenant)
@@ -32,6 +32,8 @@ internal sealed class InboxProposals(GrowrNode node, AccountsStore store)
 internal interface IProposalKind
 {
     ApprovalRule Rule { get; }
+
+    string Name { get; }
 
     Task<ProposalText> DescribeAsync(Call call, ProposalRow row);
 

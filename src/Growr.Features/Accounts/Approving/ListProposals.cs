@@ -15,8 +15,9 @@ internal sealed record ListProposals : ListQuery<Page<WaitingProposal>>
 
     private static async Task<WaitingProposal> ShownAsync(Call call, ProposalRow row)
     {
-        var text = await call.Get<InboxProposals>().KindOf(row.Id).DescribeAsync(call, row);
-        return new(row.Id, row.Decision, row.Subject, new(row.ProposedBy), row.At, row.EndsAt,
+        var kind = call.Get<InboxProposals>().KindOf(row.Id);
+        var text = await kind.DescribeAsync(call, row);
+        return new(row.Id, kind.Rule.Name, row.Subject, new(row.ProposedBy), row.At, row.EndsAt,
             text.Title, text.Description, text.Reason);
     }
 }

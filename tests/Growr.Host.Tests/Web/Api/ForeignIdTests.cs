@@ -63,8 +63,8 @@ public sealed class ForeignIdTests
         "resolveBackupAlert", "backups", "backUpNow", "moveOrganization",
         // These are asked in PledgeTests.
         "askForPledges", "pledges", "pledgePaper", "confirmPledge", "endPledge",
-        // It is asked in RepaymentListPageTests.
-        "deductions",
+        // These are asked in RepaymentListPageTests and WholeListTests.
+        "deductions", "pauseGroup",
         // It is asked in CommitteeTests.
         "setCreditCommittee",
         // These need a guarantee or a backup that waits, so the loan's and the organization's IDs alone lead nowhere.

@@ -1,5 +1,7 @@
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
 using Growr.Features.Imports;
+using Growr.Features.Loans;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Accounting;
 using Growr.Host.Tests.Features.Imports;
@@ -71,6 +73,15 @@ public sealed class RepaymentListPageTests(LedgerHouse house)
         Assert.Equal("2000 1000 1000 0", await payroll.RepaidAsync());
     }
 
+    [Fact]
+    public async Task The_forms_that_reverse_a_list_and_pause_a_group_lead_to_the_inbox()
+    {
+        await using var node = await PortalNode.StartAsync(clock: new TestClock());
+        var walk = new FormWalk();
+        await PlayAsync(walk, node);
+        Assert.Empty(walk.Faults);
+    }
+
     internal static async Task PlayAsync(FormWalk walk, PortalNode node)
     {
         var scene = await new Scene(walk, node, await Lender.FoundAsync(node.Api.Gate)).OpenAsync();
@@ -78,6 +89,15 @@ public sealed class RepaymentListPageTests(LedgerHouse house)
         await scene.SeeAsync($"office/groups/{payroll.Group.Id}");
         await scene.SendAsync(scene.Admin, Page, "import", "proof=LIST1", "file=Name,Amount,Savings\nAmina Otieno,9,1");
         await scene.SendAsync(scene.Admin, Page, "import", "proof=LIST1", $"file={RepaymentImportTests.List}");
+        await payroll.PostAsync(RepaymentImportTests.List);
+        await scene.SendAsync(scene.Admin, $"office/money/transfer?rail=Bank&proof=FT1&on={payroll.PaidOn:O}",
+            "reverse", "enteredWrongly=yes", "reason=Wrong month");
+        await scene.SendAsync(scene.Admin, $"office/groups/{payroll.Group.Id}", "pause",
+            $"untilOn={scene.Today.AddDays(9):O}", "reason=Not paid");
+        foreach (var proposal in (await scene.Lender.AskAsync(new ListProposals())).Edges)
+            await scene.Lender.DoAsync(new ConfirmProposal(proposal.Node.Id), scene.Lender.SecondAdmin);
+        Assert.Equal("0 0 0 0", await payroll.RepaidAsync());
+        Assert.Single(await scene.Lender.AskAsync(new ListPauses(payroll.Loans["L-1"])));
     }
 
     private async Task<PageClient> BrowserAsync(Lender lender) =>
