@@ -32,6 +32,7 @@ public sealed class RepaymentListTests
     [InlineData("Member number,Loan number,Amount|12,0077,100|12,L-9,100|12,,100", "nobody 100|nobody 100|Amina 100")]
     [InlineData("Loan number,Name,Amount|0077,Amina Otieno,100|0077,B. Wafula,100", "nobody 100|Barasa 100")]
     [InlineData("Member number,Name,Amount|13,Amina Otieno,100|14,Amina Otieno,100", "nobody 100|nobody 100")]
+    [InlineData("Member number,Loan number,Amount|120,,100|12.0,,100|,77.00,100", "Chebet 100|nobody 100|nobody 100")]
     [InlineData("Member number,Last name,Amount|13,Otieno,100", "nobody 100")]
     [InlineData("Member number,Amount|12,1500|12,(200)|12,-100", "Amina 1500|Amina -200 !|Amina -100 !")]
     [InlineData("Name,Amount|Factory|Amina Otieno,100|Subtotal,100|Field|Barasa Wafula,50|,50|Grand total,150",
@@ -114,7 +115,8 @@ public sealed class RepaymentListTests
     private static List<RepaymentImportRow> Read(string list)
     {
         var loans = new LoanNumbers(Owners, number => number == "0077" ? His : new("unknown"));
-        return [.. FileOf(list).Rows.Select(new RepaymentList(new([Amina, Barasa], "KE"), loans, Shillings).Read)];
+        var members = new BorrowerSearch([Amina, Barasa, Person("Chebet Rono", "0120")], "KE");
+        return [.. FileOf(list).Rows.Select(new RepaymentList(members, loans, Shillings).Read)];
     }
 
     private static ListFile FileOf(string list) => ListFile.Read(
