@@ -29,6 +29,22 @@ public sealed class TransferStoryTests
             words => Assert.Contains(words, told, StringComparison.Ordinal));
     }
 
+    [Fact, Slow]
+    public async Task An_employers_lists_agree_with_the_bank_and_its_delay_is_paused()
+    {
+        await using var node = new SimulatedNode();
+
+        var play = (await node.PlayAsync(Story.Of(seed: 2,
+            (1, 2, LendingMoves.LendAsync), (1, 15, LendingMoves.LendAsync), (2, 16, ListMoves.DeductAsync),
+            (3, 1, OfficeMoves.CloseMonthAsync), (3, 16, ListMoves.PauseAsync), (3, 25, ListMoves.DeductAsync)) with
+        {
+            EndsWithRefusals = true,
+        }))[0];
+
+        Assert.True(play.Failure is null, $"{play}");
+        Assert.Matches("(?s)with a list.*her group is paused.*with a list", $"{play}");
+    }
+
     private static Story HeldStoryOf(int seed) => Story.Of(seed,
         (1, 2, LendingMoves.LendAsync), (1, 15, HeldMoves.ReceiveFromStrangerAsync),
         (1, 16, ReferenceMoves.PayByStandingOrderAsync), (1, 25, RepaymentMoves.TransferAsync),
