@@ -26,11 +26,7 @@ internal static class OfficeWorkload
     public static async Task<IReadOnlyList<Measurement>> MeasureAsync(string folder, int borrowers)
     {
         using var node = await RunningNode.StartAsync(folder);
-        var invited = new { to = Cooperative.AdminsAddress, code = FilledFolder.AdminsCodeOf(folder) };
-        var token = (await node.AskAsync(Register, invited)).GetProperty("registerInvited").GetProperty("accessToken");
-        node.SignInAs(token.GetString()!);
-        if (borrowers > Lent)
-            await ImportAsync(node, borrowers);
+        await OpenAsync(node, folder, borrowers);
         var times = Places.ToDictionary(place => place, _ => new List<double>());
         // The first half is for compiling, and for reading the journal.
         for (var round = 0; round < 2 * Rounds; round++)
@@ -43,6 +39,16 @@ internal static class OfficeWorkload
         var medians = times.ToDictionary(one => one.Key, one => one.Value.Skip(Rounds).Order().ElementAt(Rounds / 2));
         await Console.Error.WriteLineAsync(string.Join(", ", medians.Select(one => $"{one.Key} {one.Value:0.0} ms")));
         return [new Measurement($"office-page-{borrowers}", medians.Values.Max(), "ms")];
+    }
+
+    /// <summary>Signs the admin in, and imports the borrowers that the folder lacks.</summary>
+    public static async Task OpenAsync(RunningNode node, string folder, int borrowers)
+    {
+        var invited = new { to = Cooperative.AdminsAddress, code = FilledFolder.AdminsCodeOf(folder) };
+        var token = (await node.AskAsync(Register, invited)).GetProperty("registerInvited").GetProperty("accessToken");
+        node.SignInAs(token.GetString()!);
+        if (borrowers > Lent)
+            await ImportAsync(node, borrowers);
     }
 
     /// <summary>One loan in ten is late.</summary>

@@ -52,7 +52,7 @@ internal sealed class RunningNode : IDisposable
                 RedirectStandardOutput = true,
             }
         )!;
-        var http = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { Timeout = TimeSpan.FromMinutes(4) };
+        var http = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { Timeout = TimeSpan.FromHours(1) };
         try
         {
             var ready = await process.StandardOutput.ReadLineAsync()

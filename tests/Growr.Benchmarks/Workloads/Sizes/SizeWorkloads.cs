@@ -81,6 +81,10 @@ internal static class SizeWorkloads
     public static IEnumerable<Measurement> OfficePages(int borrowers) =>
         OnFolder(OfficeWorkload.Lent, organizations: 1, folder => OfficeWorkload.MeasureAsync(folder, borrowers));
 
+    /// <inheritdoc cref="RepaymentListWorkload.MeasureAsync"/>
+    public static IEnumerable<Measurement> RepaymentLists(params int[] sizes) =>
+        OnFolder(OfficeWorkload.Lent, organizations: 1, folder => RepaymentListWorkload.MeasureAsync(folder, sizes));
+
     private static async Task<double> RateAsync(RunningNode node, int clients)
     {
         var (began, changes) = (Stopwatch.GetTimestamp(), 0);
