@@ -29,6 +29,7 @@ internal sealed class ListPosting(
     }
 
     /// <summary>One after the other, because the parts of a transfer take turns at its reference anyway.</summary>
+    /// <remarks>LIMIT: each part reads all earlier ones, so a row of a very long list costs more.</remarks>
     /// <exception cref="RefusedError">The first part was refused, or the list must be sent again.</exception>
     public async Task RunAsync()
     {
