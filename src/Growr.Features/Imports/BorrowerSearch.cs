@@ -51,6 +51,8 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
         _byPhone ??= _members.ToLookup(person => person.Contact);
         _byName ??= _members.ToLookup(person => NameKey(person.Name));
         var (number, phone, name) = (row["member"], row["phone"], MemberList.NameOf(row));
+        if (Cell.Of(row, "member").DecimalsFault is { } spoilt)
+            return (null, spoilt);
         if (MemberImports.Canonical(number) is { Length: > 0 } canonical)
             return _byNumber[canonical].ToList() is [var one]
                 ? Checked(one, "member", number)

@@ -1,15 +1,24 @@
+using System.Text.RegularExpressions;
 using Growr.Actors.Statements;
 
 namespace Growr.Features.Imports;
 
 /// <summary>A value of a list that a message is about.</summary>
-internal sealed record Cell(string Column, string Heading, string Value)
+internal sealed partial record Cell(string Column, string Heading, string Value)
 {
     public string QuotedHeading => TypedText.Quoted(Heading);
 
     public string QuotedValue => TypedText.Quoted(Value);
 
+    /// <summary>Numbers are compared without punctuation, so 12.0 would find member 120.</summary>
+    public ImportFault? DecimalsFault => WithDecimals().IsMatch(Value)
+        ? Fault($"A spreadsheet has added decimals to {QuotedValue}. Format the column as text.")
+        : null;
+
     public static Cell Of(ListRow row, string column) => new(column, row.HeadingOf(column), row[column]);
 
     public ImportFault Fault(string message) => ImportFault.Invalid(Column, Value, message);
+
+    [GeneratedRegex(@"^\d+[.,]00?$")]
+    private static partial Regex WithDecimals();
 }

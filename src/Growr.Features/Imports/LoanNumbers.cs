@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
@@ -7,8 +6,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Imports;
 
 /// <summary>Finds the loan that a row names, by the number that it has here or had before its import.</summary>
-internal sealed partial class LoanNumbers(
-    Dictionary<LoanKey, PersonEntry> owners, Func<string, LoanKey?> importedKeyOf)
+internal sealed class LoanNumbers(Dictionary<LoanKey, PersonEntry> owners, Func<string, LoanKey?> importedKeyOf)
 {
     private readonly ILookup<string, LoanKey> _byShortNumber =
         owners.Keys.ToLookup(key => Reference.Canonical(ShortNumber.Of(key.Value)));
@@ -26,11 +24,8 @@ internal sealed partial class LoanNumbers(
     /// <summary>Whose money a row is, or why it is nobody's. All that the row has must fit one person.</summary>
     public (PersonEntry? Borrower, LoanKey? Loan, ImportFault? Fault) Find(ListRow row, BorrowerSearch borrowers)
     {
-        // Numbers are compared without punctuation, so 12.0 would find member 120.
-        foreach (var cell in (Cell[])[Cell.Of(row, "member"), Cell.Of(row, "loan")])
-            if (WithDecimals().IsMatch(cell.Value))
-                return (null, null, cell.Fault(
-                    $"A spreadsheet has added decimals to {cell.QuotedValue}. Format the column as text."));
+        if (Cell.Of(row, "loan").DecimalsFault is { } spoilt)
+            return (null, null, spoilt);
         var (member, nobody) = borrowers.Find(row);
         if (MemberList.Given(row, "loan") is not { } number || (nobody is not null && row.HasAny("member", "phone")))
             return (member, null, nobody);
@@ -58,9 +53,6 @@ internal sealed partial class LoanNumbers(
 
     private IEnumerable<LoanKey> KeysAsWritten(string number) => _byShortNumber[Reference.Canonical(number)]
         .Concat(importedKeyOf(number) is { } key && owners.ContainsKey(key) ? [key] : []);
-
-    [GeneratedRegex(@"^\d+[.,]00?$")]
-    private static partial Regex WithDecimals();
 
     private const int ZerosMax = 12;
 }

@@ -101,6 +101,8 @@ internal sealed partial class MemberList(string? country)
             return (null, wrong);
         var phone = Contact.Phone(Plain(row["phone"]), country);
         var (number, email) = (Given(row, "number"), Given(row, "email"));
+        if (Cell.Of(row, "number").DecimalsFault is { } spoilt)
+            return (null, spoilt);
         if (number?.Length > NumberLengthMax)
             return Fault(
                 "number",

@@ -46,6 +46,17 @@ public sealed class OfficeListsTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_number_with_decimals_is_not_taken_for_one_that_is_ten_times_as_high()
+    {
+        var members = await SendAsync(house.Admin, "members?dryRun=false",
+            "Member number,Name,Phone\n120,Ten Times,0713600120\n13.0,With Decimals,0713600130");
+        var loans = await SendAsync(house.Admin, $"loans?projectKey={await ProjectAsync("Lists of decimals")}",
+            $"{Loan}Interest rate\n12.0,24000,2025-06-15,12,12500,2026-01-15,18");
+
+        Assert.Equal(["NEW", "REFUSED", "REFUSED"], [.. Outcomes(members), .. Outcomes(loans)]);
+    }
+
+    [Fact]
     public async Task Members_are_read_in_Swahili_and_only_with_mobile_numbers()
     {
         var swahili = await SendAsync(house.Admin, "members",
