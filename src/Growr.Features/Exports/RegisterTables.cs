@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
 
@@ -13,7 +15,7 @@ namespace Growr.Features.Exports;
 /// <summary>The spreadsheets that have no period, and show how things stand today.</summary>
 internal sealed class RegisterTables(Call call, ListReader lists)
 {
-    public static readonly ImmutableArray<string> Names = ["members", "guarantees", "collateral"];
+    public static readonly ImmutableArray<string> Names = ["members", "guarantees", "collateral", "held"];
 
     private readonly ExportNames _names = ExportNames.Of(call, lists);
 
@@ -28,7 +30,8 @@ internal sealed class RegisterTables(Call call, ListReader lists)
                 throw new RefusedError(Codes.Forbidden, "The list of members needs an API key with READ_PEOPLE."),
             "members" => await tables.MembersAsync(),
             "guarantees" => await tables.GuaranteesAsync(),
-            _ => tables.Collateral(),
+            "collateral" => tables.Collateral(),
+            _ => await tables.HeldAsync(),
         };
     }
 
@@ -123,6 +126,39 @@ internal sealed class RegisterTables(Call call, ListReader lists)
                 one.Item.Value.Currency.Code,
                 one.Loan.Value,
             ]);
+
+    /// <summary>With the rests of transfers, so that it adds up to the account of held money.</summary>
+    private async Task<ExportTable> HeldAsync()
+    {
+        var book = await CashBook.OfAsync(call.Node, call.FloatOf(null));
+        var held = HeldMoney.In(book).OrderBy(one => one.Entry.Facts.On).ToList();
+        var members = await call.Get<People>().FindAsync(
+            call.Tenant, call.Caller.KnowsPeople ? held.Select(one => one.Entry.Facts.MemberId).OfType<ActorId>() : []);
+        var entries =
+            from one in held
+            let facts = one.Entry.Facts
+            let member = facts.MemberId is { } id ? members.GetValueOrDefault(id) : null
+            select (IReadOnlyList<object?>)
+                [
+                    member?.ShownNumber, member?.Name, facts.On, facts.Reference, CodeOf(facts.Account),
+                    CodeOf(facts.HeldFor!.Value), facts.Amount, one.Rest, one.Rest.Currency.Code,
+                ];
+        var rests =
+            from transfer in await call.Get<UndividedTransfers>().OfAsync(call.Tenant)
+            where transfer.IsIncoming
+            select (IReadOnlyList<object?>)
+                [
+                    null, null, transfer.On, transfer.Proof, CodeOf(transfer.Rail), "UNDIVIDED", transfer.Total,
+                    transfer.Rest, transfer.Rest.Currency.Code,
+                ];
+        return new(
+            "Held",
+            [
+                "Member number", "Member", "Value date", "Reference", "Account", "Reason", "Amount", "Still held",
+                "Currency",
+            ],
+            entries.Concat(rests));
+    }
 
     private async IAsyncEnumerable<(LoanKey Loan, CollateralItem Item, string? Identifier)> ItemsAsync()
     {

@@ -1,11 +1,14 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Exports;
 using Growr.Features.Guarantees;
+using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Host.Tests.Features.Guarantees;
 using Growr.Host.Tests.Features.Integrations;
@@ -105,7 +108,7 @@ public sealed class RegisterExportTests(LendingHouse house)
         var pledged = await CollateralStoryTests.PledgedAsync(lender, owner);
         await lender.WithGuaranteesAsync();
         var guaranteed = await lender.GuaranteedAsync(borrower, guarantor);
-        var key = lender.Admin with { Key = new(new("key"), lender.Admin.User, [ApiRight.ReadAccounts]) };
+        var key = KeyOf(lender);
         var (first, second) = (ShortNumber.Of(pledged.Value), ShortNumber.Of(guaranteed.Value));
 
         Assert.StartsWith($"{first},{NumberOf(owner)},Ann Owner,1,VEHICLE,KMFX 417Q,PLEDGED,8000.00,",
@@ -123,17 +126,43 @@ public sealed class RegisterExportTests(LendingHouse house)
         Assert.StartsWith($"{first},,,1,VEHICLE,,", await RowAsync("collateral", lender.Admin));
         Assert.Equal(2, (await LinesAsync("members", lender.Admin)).Length);
 
-        static string NumberOf(Member member) => ShortNumber.Of(member.Id.Value);
-
         async Task<string> RowAsync(string name, Caller caller) => Assert.Single(await LinesAsync(name, caller));
+    }
 
-        async Task<string[]> LinesAsync(string name, Caller caller)
-        {
-            using var file = new MemoryStream();
-            var call = house.Gate.Admit(caller, Access.To(Act.ReadLoans) with { ForKeys = ApiRight.ReadAccounts });
-            await CsvExport.WriteAsync(await RegisterTables.ReadAsync(call, name), file, default);
-            return Encoding.UTF8.GetString(file.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries)[1..];
-        }
+    [Fact]
+    public async Task Held_money_names_its_member_and_adds_up_to_its_account()
+    {
+        var lender = await FoundAsync(house.Gate, number: NextNumber());
+        var member = await lender.BorrowerAsync("Ann Saver");
+        var (loan, today) = (await lender.LendAsync(member), house.Clock.Today);
+        var savings = await lender.DoAsync(new ProposeManualEntry(
+            CashEntryKind.Held, PaymentRail.Bank, Kes("700"), "SAVED1", today, HeldFor: HeldFor.Savings,
+            MemberId: member.Id));
+        await lender.DoAsync(new ConfirmCashEntry(savings.Key), lender.SecondAdmin);
+        await lender.PostAsync(
+            new AddRepayment(loan, Kes("1000"), PaymentRail.Bank, "JOINT1", today, TransferTotal: Kes("1250")));
+
+        Assert.Equal(
+            [
+                $"{NumberOf(member)},Ann Saver,{today:O},SAVED1,BANK,SAVINGS,700.00,700.00,KES",
+                $",,{today:O},JOINT1,BANK,UNDIVIDED,1250.00,250.00,KES",
+            ],
+            await LinesAsync("held", lender.Admin));
+        Assert.Equal(Kes("-950"), await lender.BalanceAsync(LedgerAccount.Held));
+        Assert.StartsWith($",,{today:O},SAVED1", (await LinesAsync("held", KeyOf(lender)))[0]);
+    }
+
+    private static string NumberOf(Member member) => ShortNumber.Of(member.Id.Value);
+
+    private static Caller KeyOf(Lender lender) =>
+        lender.Admin with { Key = new(new("key"), lender.Admin.User, [ApiRight.ReadAccounts]) };
+
+    private async Task<string[]> LinesAsync(string name, Caller caller)
+    {
+        using var file = new MemoryStream();
+        var call = house.Gate.Admit(caller, Access.To(Act.ReadLoans) with { ForKeys = ApiRight.ReadAccounts });
+        await CsvExport.WriteAsync(await RegisterTables.ReadAsync(call, name), file, default);
+        return Encoding.UTF8.GetString(file.ToArray()).Split("\r\n", StringSplitOptions.RemoveEmptyEntries)[1..];
     }
 
     private static IEnumerable<string> Cells(Dictionary<string, string> row, params string[] columns) =>
