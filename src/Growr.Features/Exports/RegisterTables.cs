@@ -3,7 +3,6 @@ using System.Text.Json;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;

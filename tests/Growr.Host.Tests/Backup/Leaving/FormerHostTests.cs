@@ -1,6 +1,5 @@
 using System.Net;
 using Growr.Actors.Common;
-using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;

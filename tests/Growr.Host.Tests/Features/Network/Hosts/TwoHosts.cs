@@ -2,7 +2,6 @@ using System.Net;
 using Growr.Actors.Marketplace.Witnessing;
 using Growr.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Network.Watching;
-using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 
 namespace Growr.Host.Tests.Features.Network.Hosts;

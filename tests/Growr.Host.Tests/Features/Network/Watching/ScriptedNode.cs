@@ -56,9 +56,8 @@ internal sealed class ScriptedNode(LonePeer peer, TimeProvider clock) : IPeerCal
     /// <summary>Dials a node and makes one call, without a greeting.</summary>
     public async Task<T> CallAsync<T>(DnsEndPoint at, string method, object request) where T : class
     {
-        var stop = TestContext.Current.CancellationToken;
-        using var line = await peer.Peers.DialAsync(new IPEndPoint(IPAddress.Loopback, at.Port), stop);
-        return await line.CallAsync<T>(method, request, null, stop);
+        using var line = await peer.Peers.DialAsync(new IPEndPoint(IPAddress.Loopback, at.Port), default);
+        return await line.CallAsync<T>(method, request, null, default);
     }
 
     /// <summary>Takes no calls until it shows something again.</summary>
