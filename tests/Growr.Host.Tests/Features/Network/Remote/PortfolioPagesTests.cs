@@ -11,7 +11,9 @@ public sealed class PortfolioPagesTests(Chromium chromium)
     public async Task The_portfolio_begins_with_value_return_next_payment_and_what_is_overdue()
     {
         await using var nodes = new TwoNodes();
-        nodes.Clock.GoTo(new(nodes.Clock.Today.Year + 1, 3, 2));
+        // Whole days, because the lender's time zone has the clock's date only at this hour.
+        var march = new DateOnly(nodes.Clock.Today.Year + 1, 3, 2);
+        nodes.Clock.Advance(TimeSpan.FromDays(march.DayNumber - nodes.Clock.Today.DayNumber));
         var disputed = await nodes.OfferAsync() with { ValueDate = nodes.Clock.Today };
         var late = await nodes.WithTermsAsync(
             await nodes.Office.OfferAsync(disputed.Investor, nodes.VisitAsync, "Maize harvest"));
