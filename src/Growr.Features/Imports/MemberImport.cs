@@ -253,8 +253,8 @@ internal sealed class MemberImport(
                 var isSet = fate.User is { Id: var id } && ownLimits.TryGetValue(id, out var own) && own == row.Limit;
                 var limit = fate.Refusal is null && !isSet ? row.Limit : null;
                 var isCompleted = (added is not null || limit is not null) && fate.Outcome == MemberOutcome.Known;
-                row.Shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added)
-                    with { GuaranteeLimit = limit };
+                var shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
+                row.Shown = shown with { GuaranteeLimit = limit };
             }
             if (!isDryRun)
                 await limits.SetAsync(caller.Tenant,

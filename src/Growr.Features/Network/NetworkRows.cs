@@ -129,11 +129,13 @@ internal sealed class KnownOrganizationRow
         Write(hosts);
     }
 
-    public LenderHosts ReadHosts(DateTimeOffset now) =>
-        (Hosts is null
+    public LenderHosts ReadHosts(DateTimeOffset now)
+    {
+        var hosts = Hosts is null
             ? LenderHosts.From(OrganizationManifest.ReadStored(Manifest), now)
-            : JsonSerializer.Deserialize<LenderHosts>(Hosts)!)
-        with { IsUnchecked = IsHostUnchecked, IsDisputed = IsHostDisputed };
+            : JsonSerializer.Deserialize<LenderHosts>(Hosts)!;
+        return hosts with { IsUnchecked = IsHostUnchecked, IsDisputed = IsHostDisputed };
+    }
 
     public void Write(LenderHosts hosts)
     {

@@ -45,7 +45,7 @@ internal static class BasicChart
         var query = HttpUtility.ParseQueryString(address.Query);
         var shown = (address.Segments[^1], query["chart"]) switch
         {
-            ("loans.csv", null) => WithoutLastTwo(rows),
+            ("loans.csv", null) => Before("Charges waived", rows),
             ("journal.csv", null) => Journal(rows).Prepend(rows[0]),
             ("balances.csv", null) => await BalancesAsync(admin, rows[0], address.Query, query["from"]),
             _ => rows,
@@ -57,15 +57,16 @@ internal static class BasicChart
     {
         using var file = await admin.SendAsync(null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, path));
         var rows = (await file.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).Split("\r\n")[..^1];
-        return rows[0].Contains(",Guarantor", StringComparison.Ordinal) ? [.. WithoutLastTwo(rows)] : rows;
+        return [.. Before("Loan number", [.. Before("Guarantee", rows)])];
     }
 
-    // Names can contain commas, so the two columns are counted from the end.
-    private static IEnumerable<string> WithoutLastTwo(string[] rows)
+    // Names can contain commas, so the later columns are counted from the end.
+    private static IEnumerable<string> Before(string heading, string[] rows)
     {
-        var fromEnd = IsOfSandbox(rows[0]) ? 3 : 2;
+        var later = rows[0].Split(',').SkipWhile(one => one != heading).Count();
+        var mark = later > 0 && IsOfSandbox(rows[0]) ? 1 : 0;
         return rows.Select(row => row.Split(','))
-            .Select(cells => string.Join(',', [.. cells[..^fromEnd], .. cells[^(fromEnd - 2)..]]));
+            .Select(cells => string.Join(',', [.. cells[..^later], .. cells[^mark..]]));
     }
 
     private static IEnumerable<string> Journal(string[] rows) =>

@@ -54,10 +54,8 @@ public sealed class LenderHostsTests
     public void Texts_that_an_earlier_release_has_stored_are_read_whatever_they_have_in_the_new_fields()
     {
         var signer = new Ed25519Signer(Witnessing.SampleBooks.Lender);
-        var fields = new
-        {
-            iss = signer.Did(), node = 7, iat = 1, organization = "hill", books = Array.Empty<string>(),
-        };
+        var books = Array.Empty<string>();
+        var fields = new { iss = signer.Did(), node = 7, iat = 1, organization = "hill", books };
         Assert.Null(Cosignature.ReadStored(SignedForm.Sign(Cosignature.Type, fields, signer)).Node);
         var manifest = new { fields.iss, node = "n", id = "h", name = "H", country = "KE", fields.books, movedAt = "" };
         Assert.Null(OrganizationManifest.ReadStored(SignedForm.Sign(OrganizationManifest.Type, manifest, signer))
@@ -105,9 +103,11 @@ public sealed class LenderHostsTests
 
         private static int IndexOf(LenderHosts hosts) => Enumerable.Range(0, W).First(at => NodeOf(at) == hosts.Present);
 
-        private static LenderHosts Stored(LenderHosts hosts) =>
-            JsonSerializer.Deserialize<LenderHosts>(JsonSerializer.Serialize(hosts))!
-                with { IsUnchecked = hosts.IsUnchecked, IsDisputed = hosts.IsDisputed };
+        private static LenderHosts Stored(LenderHosts hosts)
+        {
+            var read = JsonSerializer.Deserialize<LenderHosts>(JsonSerializer.Serialize(hosts))!;
+            return read with { IsUnchecked = hosts.IsUnchecked, IsDisputed = hosts.IsDisputed };
+        }
 
         // All hosts go on listing the lender, and only the true one is trusted.
         private HostClaims Claims() => new(
