@@ -21,15 +21,19 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         Func<PaymentKey, bool>? hasBounced = null, Func<PaymentKey, (PaymentRail, string?)>? transferOf = null)
     {
         var days = new BookingDays(calendar, transferOf);
+        var moves = new List<BookedEvent>();
         foreach (var (offset, @event) in stored)
             if (@event is ImportTakenBack && days.Booked is [var import, ..] && !calendar.WasClosed(import.On, offset)
                 && !days.Booked.Exists(one => one.Event is RepaymentRegistered or RecoveryReceived))
                 return [import with { IsVoid = true }, new(import.On, @event) { IsVoid = true }];
+            // No correction of money changes the day on which a borrower went to another branch.
+            else if (@event is BranchChanged move)
+                moves.Add(new(calendar.BookedOn(move.On, offset), move));
             else
                 days.Add(@event, offset);
         var mistakes = MistakesIn(days.Booked, calendar, hasBounced).ToHashSet(ReferenceEqualityComparer.Instance);
         // OrderBy is stable: events of one day keep their order.
-        return [.. days.Booked.Where(one => !mistakes.Contains(one)).OrderBy(one => one.On)];
+        return [.. days.Booked.Where(one => !mistakes.Contains(one)).Concat(moves).OrderBy(one => one.On)];
     }
 
     /// <summary>The payment that an event enters or reverses; null if it moves no money.</summary>

@@ -28,7 +28,7 @@ public static class CapitalPostings
                 row.ValueDate,
                 isReversal ? $"Taken back: {TextOf(row.Kind, !isIncoming)}" : TextOf(row.Kind, isIncoming),
                 row.Key.Value,
-                new PostingLine(LedgerAccount.Of(row.FundingNetwork), money - tax),
+                new PostingLine(LedgerAccount.Of(row.FundingNetwork, row.BankAccount), money - tax),
                 new PostingLine(LedgerAccount.TaxOwed, tax),
                 new PostingLine(AccountOf(row, status, IsOwn(row) && row.ValueDate >= equityFrom), -money)
             ) with

@@ -22,6 +22,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Accrued = new(1110, "Interest earned and not paid");
     public static readonly LedgerAccount Suspended = new(1120, "Interest in suspense");
     public static readonly LedgerAccount Allowance = new(1190, "Allowance for loan losses");
+    public static readonly LedgerAccount BetweenBranches = new(1900, "Between branches");
     public static readonly LedgerAccount Capital = new(2000, "Capital for projects");
     public static readonly LedgerAccount Unassigned = new(2010, "Capital not assigned yet");
     public static readonly LedgerAccount Unmatched = new(2020, "Mobile money not assigned yet");
@@ -67,12 +68,12 @@ public sealed record LedgerAccount(int Number, string Name)
         : Accrues.GetValueOrDefault(Number);
 
     /// <summary>Where money of a rail is.</summary>
-    public static LedgerAccount Of(PaymentRail rail) =>
+    public static LedgerAccount Of(PaymentRail rail, int? bankAccount = null) =>
         rail switch
         {
             PaymentRail.Cash => Cash,
             PaymentRail.MobileMoney => MobileMoney,
-            PaymentRail.Bank => Bank,
+            PaymentRail.Bank => AtBank(bankAccount),
             PaymentRail.Bitcoin => Bitcoin,
             PaymentRail.Lightning => Lightning,
             PaymentRail.Rootstock => Rootstock,
@@ -80,16 +81,19 @@ public sealed record LedgerAccount(int Number, string Name)
         };
 
     /// <summary>Where money of a network is.</summary>
-    public static LedgerAccount Of(FundingNetwork network) =>
+    public static LedgerAccount Of(FundingNetwork network, int? bankAccount = null) =>
         network switch
         {
-            FundingNetwork.Bank => Bank,
+            FundingNetwork.Bank => AtBank(bankAccount),
             FundingNetwork.Bitcoin => Bitcoin,
             FundingNetwork.Lightning => Lightning,
             FundingNetwork.Rootstock => Rootstock,
             FundingNetwork.Liquid => Liquid,
             _ => throw new ArgumentOutOfRangeException(nameof(network), network, "A network without an account."),
         };
+
+    // All have one name, because closed months store it and the office can change its own.
+    private static LedgerAccount AtBank(int? number) => number is { } own ? Bank with { Number = own } : Bank;
 
     /// <summary>An account for the accruals of another one, which must be declared above it.</summary>
     private static LedgerAccount Accruing(int number, string name, LedgerAccount result)

@@ -4,6 +4,11 @@ namespace Growr.Actors.Accounting;
 /// <param name="IsCashBasis">Leaves out accruals and provisions, so that interest and costs count when paid.</param>
 public readonly record struct LedgerView(bool IsCashBasis)
 {
+    /// <summary>Null for the postings of all branches.</summary>
+    public int? Branch { get; init; }
+
+    public bool Shows(int branch) => (Branch ?? branch) == branch;
+
     public static IReadOnlyList<LedgerView> All { get; } = [default, new(IsCashBasis: true)];
 
     /// <returns>A posting without lines if all of them fall on one account.</returns>
@@ -11,9 +16,9 @@ public readonly record struct LedgerView(bool IsCashBasis)
     {
         if (!IsCashBasis)
             return posting;
-        // The accruals that an imported loan brings along were never income or expense here.
-        var isOpening = posting.Lines.Any(line => line.Account == LedgerAccount.Opening);
-        return posting.Moved(account =>
-            account.AccrualOf is not { } result ? account : isOpening ? LedgerAccount.Opening : result);
+        // The accruals that a loan brings from earlier books or another branch were never income or expense here.
+        var origin = posting.Lines.Select(line => line.Account)
+            .FirstOrDefault(account => account == LedgerAccount.Opening || account == LedgerAccount.BetweenBranches);
+        return posting.Moved(account => account.AccrualOf is { } result ? origin ?? result : account);
     }
 }

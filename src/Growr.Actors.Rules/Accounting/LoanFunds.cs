@@ -43,7 +43,7 @@ public readonly record struct LoanFunds(
     /// <summary>Takes a loan from before its first day through some days, oldest first.</summary>
     public static List<LoanFunds> On(IEnumerable<DateOnly> days, PastLoan loan, BookingCalendar calendar)
     {
-        var books = new LoanPostings(loan, calendar, _ => (PaymentRail.Bank, null));
+        var books = new LoanPostings(loan, calendar, _ => (LedgerAccount.Bank, null));
         var (postings, funds) = (new List<Posting>(), new List<LoanFunds>());
         foreach (var day in days)
         {

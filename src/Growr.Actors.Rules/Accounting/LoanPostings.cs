@@ -11,14 +11,18 @@ namespace Growr.Actors.Accounting;
 /// </summary>
 /// <param name="loan">Before its first day.</param>
 /// <param name="calendar">Of its organization.</param>
-/// <param name="wayOf">How a payment travelled, and its reference. Money that was only moved has no rail.</param>
+/// <param name="wayOf">A payment's account of money, and its reference. What was only moved has no account.</param>
 public sealed class LoanPostings(
-    PastLoan loan, BookingCalendar calendar, Func<PaymentKey, (PaymentRail? Rail, string? Proof)> wayOf)
+    PastLoan loan, BookingCalendar calendar, Func<PaymentKey, (LedgerAccount? Account, string? Proof)> wayOf)
 {
     private PostingLine[] _balances = [];
     private Valuation? _valued, _imported;
     private Money _paidOut;
     private Money? _unearned;
+    private int? _movedTo;
+
+    /// <summary>The branch in whose accounts the loan is.</summary>
+    public int Branch => _movedTo ?? loan.State.Application!.Branch;
 
     /// <summary>Takes the loan to the end of a day.</summary>
     /// <returns>The postings since the last call.</returns>
@@ -36,6 +40,21 @@ public sealed class LoanPostings(
         return Valuation.Sum(_valued, before?.Negated());
     }
 
+    /// <summary>Ends a day, after its valuation, on which the loan may have gone to another branch.</summary>
+    /// <returns>The postings that take its balances there.</returns>
+    public Posting[] Move()
+    {
+        if (loan.State is not { Application: not null, Branch: var to } || to == Branch)
+            return [];
+        var lines = _balances.Concat(_valued?.AsOpening() ?? []).Where(line => OfBorrower.Contains(line.Account))
+            .SelectMany(line => (PostingLine[])[line, new(LedgerAccount.BetweenBranches, -line.Amount)]);
+        var arrival = Posted("Loan taken over from another branch", loan.State.Key.Value, lines);
+        _movedTo = to;
+        return arrival.Lines.IsEmpty
+            ? []
+            : [arrival.Reversed(loan.On, "Loan passed to another branch"), arrival with { Branch = to }];
+    }
+
     private IEnumerable<Posting> Of(ILoanEvent? @event)
     {
         var state = loan.State;
@@ -45,9 +64,8 @@ public sealed class LoanPostings(
         var lines = LoanBalances.Change(before, _balances).ToList();
         if (MoneyOf(@event) is var (payment, amount))
         {
-            var (rail, proof) = wayOf(payment);
-            var account = rail is { } way ? LedgerAccount.Of(way) : LedgerAccount.Held;
-            lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(account, amount));
+            var (account, proof) = wayOf(payment);
+            lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(account ?? LedgerAccount.Held, amount));
             yield return Posted(text, payment.Value, lines) with { Reference = proof, Guarantee = guarantee };
         }
         else if (lines is not [])
@@ -61,13 +79,17 @@ public sealed class LoanPostings(
             yield return Posted(
                 @event is LoanImported ? Brought : Back + Brought, state.Key.Value, opening.AsOpening());
         }
+    }
 
-        Posting Posted(string text, string document, IEnumerable<PostingLine> some) =>
-            Posting.Of(loan.On, text, document, some) with
-            {
-                ProjectKey = state.Application!.ProjectKey,
-                LoanKey = state.Key,
-            };
+    private Posting Posted(string text, string document, IEnumerable<PostingLine> lines)
+    {
+        var state = loan.State;
+        return Posting.Of(loan.On, text, document, lines) with
+        {
+            ProjectKey = state.Application!.ProjectKey,
+            LoanKey = state.Key,
+            Branch = _movedTo ?? state.Application.Branch,
+        };
     }
 
     /// <summary>A write-off ends the suspense of capitalised interest, which must not become income by that.</summary>
@@ -146,6 +168,13 @@ public sealed class LoanPostings(
         PaymentDirection.DepositReturn => "Risk deposit returned",
         _ => "Credit returned",
     };
+
+    // Income, losses and the charges that the office must pass on stay where they arose.
+    private static readonly LedgerAccount[] OfBorrower =
+    [
+        LedgerAccount.Loans, LedgerAccount.Accrued, LedgerAccount.Suspended, LedgerAccount.Unearned,
+        LedgerAccount.Allowance, LedgerAccount.Credit, LedgerAccount.Deposits, LedgerAccount.Ahead,
+    ];
 
     private const string Back = "Taken back: ", PaidOut = "Loan paid out", WrittenOff = "Loan written off";
     private const string Unearned = "Capitalised interest written off";

@@ -31,13 +31,18 @@ public static class OfficePostings
             _ => ("Opening balance", LedgerAccount.Opening),
         };
         var lines = entry.Facts.Changes().OrderBy(one => one.Account != PaymentRail.Bank)
-            .Select(one => new PostingLine(LedgerAccount.Of(one.Account), one.Amount)).ToList();
+            .Select(one => new PostingLine(
+                LedgerAccount.Of(one.Account, entry.Facts.BankAccountOf(one.Amount)), one.Amount)).ToList();
         if (against is not null)
             lines.Add(new(against, -lines[0].Amount));
         // It takes the place of a transfer's rest, so under one document a closed month needs no correction.
         var document =
             entry.Facts.IsOfTransfer ? ProofIds.KeyOf(entry.Facts.Account, entry.Facts.Reference) : entry.Key;
-        var posting = Posting.Of(entry.Facts.On, text, document, lines) with { Reference = entry.Facts.Reference };
+        var posting = Posting.Of(entry.Facts.On, text, document, lines) with
+        {
+            Reference = entry.Facts.Reference,
+            Branch = entry.Facts.Branch,
+        };
         return entry.Status switch
         {
             CashEntryStatus.Posted => [posting],
@@ -60,7 +65,8 @@ public static class OfficePostings
 
         Posting Came(Money amount) => Posting.Of(
             transfer.On, "Rest of a transfer", ProofIds.KeyOf(transfer.Rail, transfer.Proof),
-            new PostingLine(LedgerAccount.Of(transfer.Rail), amount), new PostingLine(LedgerAccount.Held, -amount)) with
+            new PostingLine(LedgerAccount.Of(transfer.Rail, transfer.BankAccount), amount),
+            new PostingLine(LedgerAccount.Held, -amount)) with
         {
             Reference = transfer.Proof,
         };

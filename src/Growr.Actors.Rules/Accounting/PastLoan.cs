@@ -26,6 +26,22 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
 
     public bool IsRunning => _loan.Account is { IsStopped: false, IsRepaid: false };
 
+    /// <summary>Whether it has ever left the branch of its application.</summary>
+    public bool HasMoved => _loan.LaterBranch is not null;
+
+    /// <summary>The days that it ends in another branch than it began them.</summary>
+    public IEnumerable<DateOnly> DaysOfMoves()
+    {
+        var branch = Loan.Empty(id).Apply(events[0].Event).Branch;
+        foreach (var day in events.Where(booked => booked.Event is LoanEvents.BranchChanged).GroupBy(move => move.On))
+        {
+            var to = ((LoanEvents.BranchChanged)day.Last().Event).Branch;
+            if (to != branch)
+                yield return day.Key;
+            branch = to;
+        }
+    }
+
     /// <summary>Whether no later day changes what it is worth.</summary>
     public bool HasEnded => _next == events.Count && !IsRunning;
 

@@ -5,8 +5,8 @@ namespace Growr.Actors.Accounting;
 /// <summary>What <see cref="PortfolioPostings"/> adds up over loans, for each project and day.</summary>
 public sealed class PortfolioSums
 {
-    /// <summary>The changes of the valuation.</summary>
-    internal Dictionary<(DateOnly On, ProjectKey Project), Valuation> Values { get; } = [];
+    /// <summary>The changes of the valuation, for each branch.</summary>
+    internal Dictionary<(DateOnly On, ProjectKey Project, int Branch), Valuation> Values { get; } = [];
 
     /// <summary>The changes of the funds.</summary>
     internal Dictionary<(ProjectKey Project, Currency Currency, DateOnly On), LoanFunds> Funds { get; } = [];
@@ -23,9 +23,9 @@ public sealed class PortfolioSums
 
     internal void Add(PortfolioSums other, int sign, Func<DateOnly, DateOnly> movedTo)
     {
-        foreach (var ((on, project), change) in other.Values)
+        foreach (var ((on, project, branch), change) in other.Values)
         {
-            var key = (movedTo(on), project);
+            var key = (movedTo(on), project, branch);
             Values[key] = Valuation.Sum(Values.GetValueOrDefault(key), sign > 0 ? change : change.Negated())!;
         }
         foreach (var ((project, currency, on), change) in other.Funds)

@@ -33,6 +33,9 @@ public sealed record Posting
     /// <summary>Number of the guarantee whose guarantor has paid or got the money; null for the borrower's.</summary>
     public int? Guarantee { get; init; }
 
+    /// <summary>Number of the branch in whose accounts it is; 0 for the head office.</summary>
+    public int Branch { get; init; }
+
     /// <summary>The provider's transaction or the bank's reference.</summary>
     public string? Reference { get; init; }
 
@@ -66,6 +69,7 @@ public sealed record Posting
             ProjectKey = ProjectKey,
             LoanKey = LoanKey,
             Guarantee = Guarantee,
+            Branch = Branch,
             Reference = Reference,
         };
 
@@ -76,6 +80,7 @@ public sealed record Posting
             ProjectKey = ProjectKey,
             LoanKey = LoanKey,
             Guarantee = Guarantee,
+            Branch = Branch,
             Reference = Reference,
         };
 }

@@ -150,6 +150,9 @@ public static class FundingCommands
         /// <summary>The day on which the contract was signed, if that is after the value date.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? EarnsFrom { get; init; }
 
+        /// <inheritdoc cref="FundingRow.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
+
         // The node looks the contract up, and it may be another one when the command is sent again.
         IEntityCommand IEntityCommand.AsMeant =>
             this with { ContractHash = null, Agreed = null, Loans = null, Proposal = null, EarnsFrom = null };
@@ -160,6 +163,9 @@ public static class FundingCommands
     public sealed record Refund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, string FundingId, Money Amount,
         FundingKind Kind, string? IntentId, string? Proof, DateOnly ValueDate) : IFundingCommand
     {
+        /// <inheritdoc cref="FundingRow.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
+
         /// <inheritdoc cref="FundingRow.WithheldTax"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? WithheldTax { get; init; }

@@ -75,6 +75,10 @@ public sealed record FundingRow
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SharesByTime { get; init; }
 
+    /// <summary>For money by bank: the number of its account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
     /// <summary>The part of `amount` that was kept back for the tax authority; null if none was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? WithheldTax { get; init; }

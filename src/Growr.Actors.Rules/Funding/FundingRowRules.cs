@@ -38,13 +38,14 @@ internal static class FundingRowRules
         Key = fund.FundingKey, PaymentType = FundingDirection.Incoming, Amount = fund.Amount, Kind = fund.Kind, FundingId = fund.FundingId,
         InvestorRef = fund.InvestorRef, IntentId = fund.IntentId, Proof = fund.Proof, ValueDate = fund.ValueDate,
         ContractHash = fund.ContractHash, Token = fund.Token, AssignedOn = fund.EarnsFrom,
+        BankAccount = fund.BankAccount,
     }, capital);
 
     private static FundingRow Outgoing(Refund refund, Capital capital) => Described(new FundingRow
     {
         Key = refund.FundingKey, PaymentType = FundingDirection.Outgoing, Amount = refund.Amount, Kind = refund.Kind, FundingId = refund.FundingId,
         IntentId = refund.IntentId, Proof = refund.Proof, ValueDate = refund.ValueDate,
-            OfImportedLoans = refund.OfImportedLoans, WithheldTax = refund.WithheldTax,
+            OfImportedLoans = refund.OfImportedLoans, WithheldTax = refund.WithheldTax, BankAccount = refund.BankAccount,
     }, capital);
 
     public static FundingRow Described(FundingRow row, Capital capital) =>

@@ -113,6 +113,11 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public ImmutableList<LoanNotice> Notices { get; init; } = [];
     public int NoticesMade { get; init; }
     public int OverdrawnNoticesMade { get; init; }
+    /// <summary>Null while it is in the branch of its application.</summary>
+    internal int? LaterBranch { get; init; }
+
+    public int Branch => LaterBranch ?? Application?.Branch ?? 0;
+
     public long Version { get; init; }
 
     /// <summary>For reports: its events come in another order than they were stored, so their sums differ.</summary>
@@ -176,6 +181,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         MoveDueDate move => Excusing.Decide(this, move, meta),
         ExcuseEarlyDays early => Excusing.Decide(this, early, meta),
         PauseLateness pause => Correcting.Decide(this, pause, meta),
+        SetBranch set => set.Branch == Branch
+            ? AlreadyDone<ILoanEvent>()
+            : Accept<ILoanEvent>(new BranchChanged(meta, Key, set.Branch, set.On)),
         NoteMeeting note => Excusing.Decide(this, note, meta),
         SetMeetingStatus set => Excusing.Decide(this, set, meta),
         CorrectRefinancing correct => Refinancing.Decide(this, correct, meta),

@@ -28,6 +28,7 @@ public static class LoanCommands
                 Clauses = null,
                 Settles = null,
                 Security = null,
+                Branch = 0,
             },
         };
     }
@@ -51,6 +52,8 @@ public static class LoanCommands
 
         /// <summary>The same for penalties.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PenaltiesPaid { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Application = Application with { Branch = 0 } };
     }
 
     /// <summary>DRAFT to APPROVED in MANUAL mode. Too few votes and INSUFFICIENT_FUNDS leave it DRAFT.</summary>
@@ -210,6 +213,10 @@ public static class LoanCommands
 
     /// <summary>The borrower's group meets, or has met, after a due date.</summary>
     public sealed record NoteMeeting(EntityId EntityId, CommandId CommandId, ActorId By, GroupMeeting Meeting)
+        : ILoanCommand;
+
+    /// <summary>The loan follows its borrower to another branch, at the end of the business date.</summary>
+    public sealed record SetBranch(EntityId EntityId, CommandId CommandId, ActorId By, int Branch, DateOnly On)
         : ILoanCommand;
 
     /// <summary>The meeting of a day excuses nothing while it is cancelled.</summary>

@@ -250,6 +250,8 @@ public static partial class LoanEvents
 
     public sealed record MeetingNoted(EventMeta Meta, LoanKey LoanKey, GroupMeeting Meeting) : ILoanEvent;
 
+    public sealed record BranchChanged(EventMeta Meta, LoanKey LoanKey, int Branch, DateOnly On) : ILoanEvent;
+
     public sealed record MeetingStatusSet(EventMeta Meta, LoanKey LoanKey, DateOnly On, bool IsCancelled) : ILoanEvent
     {
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -93,6 +93,7 @@ internal static class LoanHistory
         },
         IGuaranteeEvent e => PaperGuarantors.Apply(Guarantee.Apply(loan, e), e),
         ICollateralEvent e => Collateral.Apply(loan, e),
+        BranchChanged e => loan with { LaterBranch = e.Branch },
         MeetingNoted e => loan with { Account = loan.Account!.WithMeeting(e.Meeting) },
         MeetingStatusSet e => loan with { Account = loan.Account!.WithMeetingStatus(e) },
         RefinancingCorrected e => Refinancing.Apply(loan, e.Refinanced),

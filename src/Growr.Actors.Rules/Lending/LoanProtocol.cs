@@ -284,6 +284,12 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     /// <summary>When instalments are to be due; null for a period after the payout each.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 
+    /// <summary>The branch that the borrower had then.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int Branch { get; init; }
+
+    /// <inheritdoc cref="LoanView.Purpose"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Purpose { get; init; }
+
     /// <summary>The number the loan had before the organization imported it; null for loans that began here.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reference { get; init; }
 

@@ -52,6 +52,8 @@ public static class LoanViews
             CreditBalance = account?.CreditBalance ?? none,
             GuarantorClaims = GuaranteeViews.ClaimsOf(loan),
             Security = application.Security,
+            Branch = loan.Branch,
+            Purpose = application.Purpose,
             Collateral = Collateral.ItemsOf(loan) is [_, ..] items ? items : null,
             RecoveredAfterWriteOff = Recovered(loan, none, line => line.Total),
             WrittenOffPrincipal = loan.Status == LoanStatus.WrittenOff

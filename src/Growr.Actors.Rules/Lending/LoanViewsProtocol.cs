@@ -151,6 +151,12 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RequiredSecurity? Security { get; init; }
 
+    /// <summary>Number of its borrower's branch; 0 for the head office.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int Branch { get; init; }
+
+    /// <summary>Number of the purpose that the borrower has named; null for none. It decides nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Purpose { get; init; }
+
     /// <summary>What the borrower has pledged for it; null for nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<CollateralItem>? Collateral { get; init; }

@@ -24,6 +24,13 @@ public sealed record CashEntry(
     public bool IsUnseen() =>
         this is { Status: CashEntryStatus.Posted, Facts.Kind: CashEntryKind.Deposit, SeenBy: null } && By == AgentId;
 
+    /// <summary>A deposit, withdrawal or handover as its slip has it.</summary>
+    public CashDeposit Slip() => new(Key, Facts.Amount, Facts.Reference, Facts.On)
+    {
+        BankAccount = Facts.BankAccount ?? Facts.ToBankAccount,
+        Branch = Facts.Branch,
+    };
+
     /// <summary>True if its reference proves this movement only. A charge can share that of its payment.</summary>
     public bool HoldsReference() => Status is CashEntryStatus.Proposed or CashEntryStatus.Posted
         && Facts.Kind is CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Transfer
@@ -55,6 +62,21 @@ public sealed record CashFacts(
     /// <summary>For HELD_PAYOUT and HELD_REPAYMENT: key of the HELD entry whose money it is.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? HeldKey { get; init; }
+
+    /// <summary>If `account` is BANK: the number of that bank account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
+    /// <summary>The same if `to` is BANK.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? ToBankAccount { get; init; }
+
+    /// <summary>Number of the branch in whose accounts it is; 0 for the head office.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Branch { get; init; }
+
+    /// <summary>The bank account that has one of its <see cref="Changes"/>.</summary>
+    public int? BankAccountOf(Money change) => To is not null && change.IsPositive ? ToBankAccount : BankAccount;
 
     /// <summary>What each account gains, or below zero loses.</summary>
     public (PaymentRail Account, Money Amount)[] Changes() => To is { } to

@@ -74,9 +74,13 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     private Decision<ICashFloatEvent> Deposit(CashFloatCommands.DepositCash wanted, EventMeta meta)
     {
         var on = wanted.ValueDate ?? wanted.On;
-        var deposit = new CashDeposit(wanted.DepositKey, wanted.Amount, wanted.Reference.Trim(), on);
-        if (Entries.Find(known => known.Key == deposit.Key) is { Facts: var known })
-            return new CashDeposit(deposit.Key, known.Amount, known.Reference, known.On) == deposit
+        var deposit = new CashDeposit(wanted.DepositKey, wanted.Amount, wanted.Reference.Trim(), on)
+        {
+            BankAccount = wanted.BankAccount,
+            Branch = wanted.Branch,
+        };
+        if (Entries.Find(known => known.Key == deposit.Key) is { } known)
+            return known.Slip() with { Branch = deposit.Branch } == deposit
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
                     + $"Enter a new one.");
@@ -94,7 +98,10 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
 
     private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
     {
-        var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
+        var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On)
+        {
+            BankAccount = wanted.BankAccount,
+        };
         var used = wanted.SharesReference ? TwinFault(slip) : IfUsed(slip.Reference);
         if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? used) is { } fault)
             return fault;
@@ -159,10 +166,17 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
         PaymentRail.Cash, PaymentRail.Cash, given.Amount, given.Key.Split('-')[0].ToUpperInvariant(), given.On);
 
     private static CashFacts ToBank(CashDeposit slip) =>
-        new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On);
+        new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On)
+        {
+            ToBankAccount = slip.BankAccount,
+            Branch = slip.Branch,
+        };
 
     private static CashFacts FromBank(CashDeposit slip) =>
-        new(CashEntryKind.Withdrawal, PaymentRail.Bank, PaymentRail.Cash, slip.Amount, slip.Reference, slip.On);
+        new(CashEntryKind.Withdrawal, PaymentRail.Bank, PaymentRail.Cash, slip.Amount, slip.Reference, slip.On)
+        {
+            BankAccount = slip.BankAccount,
+        };
 
     internal static Refusal? FaultOf(Money amount, string reference, DateOnly on, DateOnly today) =>
         reference.Length > ReferenceLengthMax || Reference.Canonical(reference).Length == 0
@@ -186,7 +200,7 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     [
         .. from entry in Entries
            where entry.Status == CashEntryStatus.Posted && entry.Facts.Kind == kind
-           select new CashDeposit(entry.Key, entry.Facts.Amount, entry.Facts.Reference, entry.Facts.On),
+           select entry.Slip(),
     ];
 
     private CashEntry EntryOf(string key, EventMeta meta, CashFacts facts) =>

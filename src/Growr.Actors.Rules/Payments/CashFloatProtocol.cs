@@ -32,8 +32,14 @@ public static class CashFloatCommands
         /// <inheritdoc cref="ProposeEntry.SharesReference"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool SharesReference { get; init; }
 
+        /// <inheritdoc cref="CashDeposit.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
+
+        /// <inheritdoc cref="CashDeposit.Branch"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int Branch { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant =>
-            this with { On = default, Collected = Money.Zero(Collected.Currency), NeedsApproval = false };
+            this with { On = default, Collected = Money.Zero(Collected.Currency), NeedsApproval = false, Branch = 0 };
     }
 
     /// <summary>Cash was drawn from the bank. DUPLICATE for a reference that this float has.</summary>
@@ -54,6 +60,9 @@ public static class CashFloatCommands
 
         /// <inheritdoc cref="ProposeEntry.SharesReference"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool SharesReference { get; init; }
+
+        /// <inheritdoc cref="CashDeposit.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
 
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, NeedsApproval = false };
     }
@@ -98,7 +107,8 @@ public static class CashFloatCommands
 
         IEntityCommand IEntityCommand.AsMeant => this with
         {
-            Today = default, Collected = null, SharesReference = false, Facts = Facts with { IsOfTransfer = false },
+            Today = default, Collected = null, SharesReference = false,
+            Facts = Facts with { IsOfTransfer = false, Branch = 0 },
         };
     }
 
@@ -166,7 +176,16 @@ public static class CashFloatEvents
 /// <param name="Amount">The amount, always above zero.</param>
 /// <param name="Reference">The bank's reference for the deposit.</param>
 /// <param name="On">The day of the deposit.</param>
-public sealed record CashDeposit(string Key, Money Amount, string Reference, DateOnly On);
+public sealed record CashDeposit(string Key, Money Amount, string Reference, DateOnly On)
+{
+    /// <summary>The number of the bank account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
+    /// <summary>Number of the branch whose cash it was; 0 for the head office.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Branch { get; init; }
+}
 
 public static class CashFloatQueries
 {

@@ -64,7 +64,8 @@ public static class CashProposals
                 + "withdrawal."),
         { Kind: CashEntryKind.Handover } =>
             Refuse(Codes.Validation, "A handover is not a manual entry. Enter it for the person whose cash it was."),
-        _ when facts.To == facts.Account || (facts.Kind == CashEntryKind.Transfer) != facts.To.HasValue =>
+        _ when (facts.To, facts.ToBankAccount) == (facts.Account, facts.BankAccount)
+            || (facts.Kind == CashEntryKind.Transfer) != facts.To.HasValue =>
             new(Codes.Validation, "A transfer needs two different accounts. Other entries have only one.")
             {
                 Field = "to",

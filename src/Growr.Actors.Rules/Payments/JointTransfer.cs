@@ -21,6 +21,10 @@ public sealed record JointTransfer(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReported { get; init; }
 
+    /// <summary>For money by bank: the number of its account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
     /// <summary>What the cash book holds of it for others; null if it holds nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Held { get; init; }
@@ -49,6 +53,11 @@ public sealed record JointTransfer(
         ? Refuse(Codes.Duplicate, $"Only {Rest} of this transfer is left. Check its other parts.")
         : null;
 
+    /// <summary>Why money in a bank account cannot be some of it.</summary>
+    public Refusal? AccountFault(int? bankAccount) => bankAccount == BankAccount
+        ? null
+        : Refusal.Invalid("bankAccount", "This reference belongs to a transfer in another of your bank accounts.");
+
     /// <summary>Why an amount cannot be a part of a total; null also if there is no total.</summary>
     public static Refusal? TotalFault(Money? total, Money amount) =>
         total is { } whole && (whole.Currency != amount.Currency || whole < amount)
@@ -68,7 +77,7 @@ public sealed record JointTransfer(
         if (Parts.Any(other => other.LoanKey == part.LoanKey))
             return Refuse(Codes.Duplicate, "This loan already has a part of this transfer. To change it, reverse it "
                 + "as entered wrongly.");
-        return RestFault(part.Amount);
+        return AccountFault(claim.BankAccount) ?? RestFault(part.Amount);
     }
 
     /// <summary>Whether the holder of a proof is one of its parts.</summary>

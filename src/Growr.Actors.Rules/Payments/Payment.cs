@@ -207,6 +207,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
                 On = e.On ?? Facts.On,
                 TransferTotal = e.TransferTotal ?? Facts.TransferTotal,
                 IsFromOffice = e.IsFromOffice,
+                BankAccount = e.BankAccount ?? Facts.BankAccount,
             },
             Stage = Facts.Settles is not null ? PaymentStage.SettlementCheck
                 : Facts is { Move: not null, Direction: PaymentDirection.Repayment } ? PaymentStage.SourceEntry
@@ -219,7 +220,9 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Method = null,
             Proof = null,
             Stage = PaymentStage.Idle,
-            Facts = Facts! with { On = OrderedOn, TransferTotal = Facts.Proof is null ? null : Facts.TransferTotal },
+            Facts = Facts!.Proof is null
+                ? Facts with { On = OrderedOn, TransferTotal = null, BankAccount = null }
+                : Facts with { On = OrderedOn },
         },
         PaymentConfirmed => this with { Status = PaymentStatus.Confirmed, Stage = PaymentStage.Idle, Code = null },
         PaymentReallocated e => this with

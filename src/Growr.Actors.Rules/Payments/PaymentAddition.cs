@@ -43,6 +43,7 @@ internal static class PaymentAddition
         {
             Guarantee = (command as AddReturn)?.Guarantee ?? (command as AddRepayment)?.Guarantee
                 ?? (command as RequestPaymentCode)?.Guarantee,
+            BankAccount = (command as AddRepayment)?.BankAccount,
         };
         var isNewCash = command is RequestPaymentCode { Replaces: null };
         if (valueDate is { } on && ValueDates.Fault(on, facts.On, isNewCash) is { } wrong) return wrong;

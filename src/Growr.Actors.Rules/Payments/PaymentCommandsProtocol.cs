@@ -104,6 +104,9 @@ public static class PaymentCommands
     {
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Guarantee { get; init; }
 
+        /// <inheritdoc cref="PaymentFacts.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
+
         /// <summary>A provider's amount, which overrides the total that was typed.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? ReportedTotal { get; init; }
@@ -188,6 +191,9 @@ public static class PaymentCommands
 
         /// <summary>The day the money moved, if it is neither <see cref="On"/> nor the day named with the order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
+
+        /// <inheritdoc cref="PaymentFacts.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
 
         /// <summary>True if the proof is the receipt for cash of an erased borrower, who gets no code.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCashReceipt { get; init; }

@@ -60,6 +60,7 @@ internal static class PaymentConfirmation
             new(meta, payment.Key, confirm.By, confirm.Method, confirm.Proof)
             {
                 TransferTotal = confirm.TransferTotal,
+                BankAccount = confirm.BankAccount,
             }));
     }
 

@@ -133,6 +133,9 @@ public static class PaymentEvents
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Money? TransferTotal { get; init; }
 
+        /// <inheritdoc cref="PaymentFacts.BankAccount"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? BankAccount { get; init; }
+
         /// <inheritdoc cref="PaymentFacts.IsFromOffice"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsFromOffice { get; init; }

@@ -128,6 +128,10 @@ public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, P
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
 
+    /// <summary>For money by bank: the number of its account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
     /// <summary>The money that changes hands.</summary>
     public Money Net() => Amount - Settles?.Amount ?? Amount;
 

@@ -38,6 +38,7 @@ internal sealed record PaymentStep(PaymentStage Stage, string Name, Func<Payment
         public JointTransfer? Transfer => Facts.TransferTotal is { } total
             ? new(Payment.Proof ?? Facts.Proof!, Facts.Rail, Facts.Direction == PaymentDirection.Repayment, Facts.On,
                 total, [new(Key, Facts.LoanKey, Facts.Net())])
+            { BankAccount = Facts.BankAccount }
             : null;
 
         /// <summary>What a payout takes from the funds.</summary>

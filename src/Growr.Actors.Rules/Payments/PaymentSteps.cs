@@ -141,7 +141,8 @@ internal sealed record PaymentSteps(
     private static PaymentStep Settle => new(SettlementEntry, "settle the earlier loan", p =>
         new PaymentCommands.AddSettlement(p.SettlementId, p.Id("settle"), Node, new(
             PaymentDirection.Repayment, p.Facts.Settles!.LoanKey, p.Facts.Settles.ProjectKey, p.Facts.Rail,
-            p.Facts.Settles.Amount, p.Facts.On, Node, Target: null, p.Payment.Proof, NeedsChecker: false))
+            p.Facts.Settles.Amount, p.Facts.On, Node, Target: null, p.Payment.Proof, NeedsChecker: false)
+        { BankAccount = p.Facts.BankAccount })
         {
             TopUp = new(p.Facts.LoanKey, p.Key, p.Payment.Refinanced) { QuotedOn = p.Facts.Settles.QuotedOn },
         });

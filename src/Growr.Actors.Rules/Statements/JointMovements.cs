@@ -14,8 +14,9 @@ internal static class JointMovements
         return
         [
             .. mayBePart[true]
-                .GroupBy(part =>
-                    (Reference.Canonical(part.Proof!), part.Account, part.IsIncoming, part.On, part.Amount.Currency))
+                .GroupBy(part => (
+                    Reference.Canonical(part.Proof!), part.Account, part.BankAccount, part.IsIncoming, part.On,
+                    part.Amount.Currency))
                 .SelectMany(parts => Joined([.. parts])),
             .. mayBePart[false],
         ];

@@ -73,6 +73,10 @@ public sealed record BookedMovement(
     /// <summary>The account in which the books have it; null for Liquid.</summary>
     public PaymentRail? Account { get; init; }
 
+    /// <summary>For money by bank: the number of its account. Null for the first one, 1020.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BankAccount { get; init; }
+
     /// <summary>The project of an entry of capital.</summary>
     [JsonIgnore]
     public ProjectKey? Project { get; init; }
@@ -132,7 +136,8 @@ public sealed record Reconciliation(
         statement.Entries.SelectMany(KnownMovements.NamedBy);
 
     public static Reconciliation Of(
-        Statement statement, IReadOnlyCollection<BookedMovement> booked, PaymentRail? account = null)
+        Statement statement, IReadOnlyCollection<BookedMovement> booked, PaymentRail? account = null,
+        int? bankAccount = null)
     {
         booked = JointMovements.Of(booked, statement);
         var (known, taken) = (
@@ -148,7 +153,8 @@ public sealed record Reconciliation(
         for (var i = 0; i < entries.Length; i++)
             if (named[i] && entries[i].Outcome == ReconciledAs.AmountMismatch && IsCharge(entries[i], taken))
                 entries[i] = entries[i] with { Outcome = ReconciledAs.Charge };
-        var ofAccount = booked.Where(one => account is null || one.Account == account).ToList();
+        var ofAccount = booked.Where(one => account is null || (one.Account, one.BankAccount) == (account, bankAccount))
+            .ToList();
         if (account is not null)
         {
             var ofDays = ofAccount.FindAll(one => statement.Periods.Any(period => period.Has(one.On)));

@@ -241,7 +241,7 @@ public sealed record Statement(
     /// Makes a reference for each credit without one. Every file that has the whole day gives the same, so that the
     /// money is never entered twice.
     /// </summary>
-    public Statement WithMadeReferences(PaymentRail account)
+    public Statement WithMadeReferences(PaymentRail account, int? bankAccount = null)
     {
         var counts = new Dictionary<(DateOnly, Money), int>();
         return this with { Entries = [.. Entries.Select(Named)] };
@@ -251,7 +251,7 @@ public sealed record Statement(
             if (entry is not { IsCredit: true, References: [], On: var on, Amount: var amount })
                 return entry;
             var number = counts[(on, amount)] = counts.GetValueOrDefault((on, amount)) + 1;
-            var made = $"{account} {on:O} {amount.Currency} {amount.ToDecimalString()} No {number}";
+            var made = $"{account}{bankAccount} {on:O} {amount.Currency} {amount.ToDecimalString()} No {number}";
             return entry with { MadeReference = made };
         }
     }

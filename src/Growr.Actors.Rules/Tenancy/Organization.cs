@@ -150,6 +150,16 @@ public sealed record Organization
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<StatementLayout>? StatementLayouts { get; init; }
 
+    /// <summary>This and the next two are a <see cref="NamedList"/> each; null while it is empty.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<NamedItem>? BankAccounts { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<NamedItem>? Branches { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<NamedItem>? Purposes { get; init; }
+
     /// <summary>How much of the node it may use; null for no limits.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Quota? Quota { get; init; }

@@ -96,6 +96,12 @@ public abstract record OrganizationChange
 
     public sealed record SetFileRules(FileRules Rules) : OrganizationChange;
 
+    public sealed record SaveBankAccount(ItemChange Item) : OrganizationChange;
+
+    public sealed record SaveBranch(ItemChange Item) : OrganizationChange;
+
+    public sealed record SavePurpose(ItemChange Item) : OrganizationChange;
+
     /// <summary>The operator replaces its limits.</summary>
     public sealed record SetQuota(Quota Quota) : OrganizationChange;
 

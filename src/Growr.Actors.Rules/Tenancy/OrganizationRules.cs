@@ -83,7 +83,7 @@ public static class OrganizationRules
         (OrganizationChange.Suspend, OrganizationStatus.Suspended) =>
             new Refusal(Codes.IllegalState, "The organization is already suspended."),
         (OrganizationChange.Resume, OrganizationStatus.Active) => new Refusal(Codes.IllegalState, "The organization is not suspended."),
-        _ => null,
+        _ => OfficeLists.FaultOf(before, change),
     };
 
     private static Refusal MoveHasChanged =>
@@ -118,6 +118,9 @@ public static class OrganizationRules
         OrganizationChange.AllowSupport allow => before with { SupportUntil = allow.Until },
         OrganizationChange.SaveStatementLayout save => before with { StatementLayouts = [.. Others(before, save.Layout.Name), save.Layout] },
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },
+        OrganizationChange.SaveBankAccount save => before with { BankAccounts = before.BankList().After(save.Item) },
+        OrganizationChange.SaveBranch save => before with { Branches = before.BranchList().After(save.Item) },
+        OrganizationChange.SavePurpose save => before with { Purposes = before.PurposeList().After(save.Item) },
         OrganizationChange.SetFileRules set => before with { FileRules = set.Rules },
         OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },

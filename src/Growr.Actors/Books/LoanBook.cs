@@ -39,7 +39,7 @@ public sealed class LoanBook : IBook
         LoanEvents.NoticeTaken or LoanEvents.ApprovalBegun or LoanEvents.ApprovalFailed or LoanEvents.WriteOffProposed or
         LoanEvents.RescheduleProposed or LoanEvents.ProposalRejected or LoanEvents.ServiceRequested or LoanEvents.ServiceCodeRejected or
         LoanEvents.ServiceExpired or LoanEvents.ServiceLocked or LoanEvents.PayoutBegun or LoanEvents.PayoutEnded or
-        IGuaranteeEvent and not GuaranteeEvents.ClaimEnded or ICollateralEvent or
+        IGuaranteeEvent and not GuaranteeEvents.ClaimEnded or ICollateralEvent or LoanEvents.BranchChanged or
         LoanEvents.CorrectionProposed or LoanEvents.PlanOffered or LoanEvents.PlanOfferEnded or LoanEvents.VoteCast);
 
     /// <summary>The record, or null while there is only an application.</summary>

@@ -46,8 +46,8 @@ internal static class LoanRows
         Set<ImmutableArray<FailedCheck>?>("unproven", loan => loan.Unproven.IsEmpty ? null : loan.Unproven);
         // Deliveries stand among the events, once they are confirmed.
         RowForm.Leave(form, "services", "payoutUnderWay", "resultId", "approvedBy", "agreementVersion");
-        // A kind and a value can lead to a person.
-        RowForm.Leave(form, "collateral");
+        // A kind and a value can lead to a person, and so can a small branch and a rare purpose.
+        RowForm.Leave(form, "collateral", "branch", "purpose");
         // What was asked for is among the events.
         RowForm.Leave(form, "asked", "decideUntil");
         // The schedule has the dates that follow from them.

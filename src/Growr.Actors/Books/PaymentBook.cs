@@ -43,6 +43,7 @@ public sealed class PaymentBook : IBook
             ["organizationId"] = entry.EntityId.Tenant.Value,
             ["direction"] = Rows.Value(facts.Direction),
             ["rail"] = Rows.Value(facts.Rail),
+            ["bankAccount"] = facts.BankAccount,
             ["amount"] = Rows.Value(facts.Amount),
             ["currency"] = facts.Amount.Currency.Code,
             ["status"] = Rows.Value(payment.Status),

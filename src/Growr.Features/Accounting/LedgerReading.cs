@@ -23,7 +23,8 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
     /// <param name="stop">Ends the reading.</param>
     public IEnumerable<PlacedPosting> Postings(DateOnly from, DateOnly until, CancellationToken stop)
     {
-        return All().Select(one => one with { Posting = View.Of(one.Posting) })
+        return All().Where(one => View.Shows(one.Posting.Branch))
+            .Select(one => one with { Posting = View.Of(one.Posting) })
             .Where(one => one.Posting.On <= until && !one.Posting.Lines.IsEmpty);
 
         IEnumerable<PlacedPosting> All()

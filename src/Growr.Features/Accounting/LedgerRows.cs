@@ -88,6 +88,7 @@ internal static class LedgerRows
                 ValueDate = row.Day("valueDate"),
                 Reverts = row.TextOrNull("reverts") is { } other ? new FundingKey(other) : null,
                 OfImportedLoans = row["ofImportedLoans"] is not null,
+                BankAccount = row["bankAccount"]?.GetValue<int>(),
                 WithheldTax = row["withheldTax"] is null
                     ? null
                     : row.Amount("withheldTax", Currency.Parse(row.Text("currency"))),

@@ -7,9 +7,9 @@ namespace Growr.Features.Accounting;
 /// <summary>Reads the accounts of money without replaying loans.</summary>
 internal sealed class MoneyAccounts : IMoneyAccounts
 {
-    public async Task<Money> BalanceAsync(Call call, PaymentRail account, Currency currency, DateOnly day) =>
+    public async Task<Money> BalanceAsync(Call call, LedgerAccount account, Currency currency, DateOnly day) =>
         (await LinesAsync(call, day))
-        .Where(line => line.Account == LedgerAccount.Of(account) && line.Amount.Currency == currency)
+        .Where(line => line.Account == account && line.Amount.Currency == currency)
         .Aggregate(Money.Zero(currency), (sum, line) => sum + line.Amount);
 
     /// <summary>The lines up to a value date. Only those of the accounts of money are complete.</summary>
@@ -18,7 +18,7 @@ internal sealed class MoneyAccounts : IMoneyAccounts
         var ofLoans =
             from sum in new PaymentFilter { Status = PaymentStatus.Confirmed, UntilOn = until }
                 .SumsIn(await call.Node.ListsAsync(call.OwnTenant))
-            select new PostingLine(LedgerAccount.Of(sum.Rail), sum.Direction.Signed(sum.Amount));
+            select new PostingLine(LedgerAccount.Of(sum.Rail, sum.BankAccount), sum.Direction.Signed(sum.Amount));
         var others = await call.Get<Ledger>().OthersAsync(call.Organization);
         // Repayments with held money are in the sums, but have brought nothing.
         var moved =

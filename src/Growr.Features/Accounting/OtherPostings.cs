@@ -63,15 +63,15 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
         var isOpen = Present().ToLookup(one => one.Posting.On >= firstOpen);
         return isOpen[true].Concat(
             from one in isOpen[false].Concat(Closed.Select(Undone))
-            group one by (one.Posting.ProjectKey, one.Posting.Document) into same
+            group one by (one.Posting.ProjectKey, one.Posting.Document, one.Posting.Branch) into same
             let first = same.First()
             let lines = Posting.Of(default, "", same.Key.Document, same.SelectMany(one => one.Posting.Lines)).Lines
             where !lines.IsEmpty
             let changed = ChangedOn(first)
             let posting = Posting.Of(changed > firstOpen ? changed : firstOpen,
                 $"For a closed month: {first.Posting.Text}", same.Key.Document, lines)
-            select new PlacedPosting(
-                posting with { ProjectKey = same.Key.ProjectKey, Reference = first.Posting.Reference }, first.Place));
+            let named = posting with { Reference = first.Posting.Reference, Branch = same.Key.Branch }
+            select new PlacedPosting(named with { ProjectKey = same.Key.ProjectKey }, first.Place));
 
         static PlacedPosting Undone(PlacedPosting one) =>
             one with { Posting = one.Posting.Reversed(one.Posting.On, one.Posting.Text) };

@@ -83,15 +83,16 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         .Select(stored => stored.Event).OfType<PaymentEvents.PaymentAdded>()
         .ToDictionary(added => added.PaymentKey, added => added.Facts.Guarantee);
 
-    /// <summary>How each payment of a loan travelled, and its reference.</summary>
-    public Func<PaymentKey, (PaymentRail?, string?)> WaysOf(LoanKey loan)
+    /// <summary>The account of money that each payment of a loan has changed, and its reference.</summary>
+    public Func<PaymentKey, (LedgerAccount?, string?)> WaysOf(LoanKey loan)
     {
         var ways = Payments(BookKeys.PaymentsOf(loan)).ToDictionary(
-            row => row.Value.Text("key"), row => (RailIn(row.Value), row.Value.TextOrNull("proof")));
-        return payment => ways.TryGetValue(payment.Value, out var way) ? way : (RailOf(payment), null);
+            row => row.Value.Text("key"), row => (AccountIn(row.Value), row.Value.TextOrNull("proof")));
+        return payment => ways.TryGetValue(payment.Value, out var way) ? way : (AccountOf(payment), null);
 
-        static PaymentRail? RailIn(JsonObject row) =>
-            row.TextOrNull("method") == "MOVED" ? null : row.Code<PaymentRail>("rail");
+        static LedgerAccount? AccountIn(JsonObject row) => row.TextOrNull("method") == "MOVED"
+            ? null
+            : LedgerAccount.Of(row.Code<PaymentRail>("rail"), row["bankAccount"]?.GetValue<int>());
     }
 
     private IEnumerable<PastLoan> Of(
@@ -115,8 +116,8 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         .OrderBy(row => row.Id, StringComparer.Ordinal).Select(row => row.Key);
 
     /// <summary>A loan takes a payment a moment before the book has its row.</summary>
-    private PaymentRail? RailOf(PaymentKey payment) =>
-        PaymentOf(payment).Facts is { Move: null } facts ? facts.Rail : null;
+    private LedgerAccount? AccountOf(PaymentKey payment) =>
+        PaymentOf(payment).Facts is { Move: null } facts ? LedgerAccount.Of(facts.Rail, facts.BankAccount) : null;
 
     /// <summary>Whether the money of a reversed payment has really come and gone. Cash does not bounce.</summary>
     private bool HasBounced(PaymentKey payment) => PaymentOf(payment) is

@@ -23,8 +23,10 @@ internal static class PostingBytes
         writer.Write(posting.ProjectKey?.Value ?? "");
         writer.Write(posting.LoanKey?.Value ?? "");
         writer.Write(posting.Reference ?? "");
-        if (posting.Guarantee is { } guarantee)
-            writer.Write(guarantee);
+        if (posting is not { Guarantee: null, Branch: 0 })
+            writer.Write(posting.Guarantee ?? 0);
+        if (posting.Branch != 0)
+            writer.Write(posting.Branch);
         return bytes.ToArray();
     }
 
@@ -40,8 +42,11 @@ internal static class PostingBytes
             ProjectKey = Text() is not "" and var project ? new ProjectKey(project) : null,
             LoanKey = Text() is not "" and var loan ? new LoanKey(loan) : null,
             Reference = Text() is not "" and var reference ? reference : null,
-            Guarantee = reader.BaseStream.Position < bytes.Length ? reader.ReadInt32() : null,
+            Guarantee = Later() is > 0 and var guarantee ? guarantee : null,
+            Branch = Later(),
         };
+
+        int Later() => reader.BaseStream.Position < bytes.Length ? reader.ReadInt32() : 0;
 
         string Text() => reader.ReadString();
     }

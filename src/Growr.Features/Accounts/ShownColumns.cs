@@ -11,7 +11,7 @@ internal static class ShownColumns
         SELECT "Id", "TenantId", "Type", "Status", "Locale", "Name", "Contact", "ContactHash", "AgentId",
             "IsRestricted", "ProfileVersion", "StatusReason", "CreatedAt", "LastLoginAt", "InvitationExpiresAt",
             "PinResetAt", "ConsentVersion", "ConsentAt", "Membership", "RemindersStoppedAt", "SetUpBy",
-            "InvestorProfile", "IsOperator", "HasOperatorRights", "FormerSetUps", "ResetBy", "ResetAt"
+            "InvestorProfile", "IsOperator", "HasOperatorRights", "FormerSetUps", "ResetBy", "ResetAt", "Branch"
         FROM users WHERE "Id" = @p1
         """, user.Value);
 
@@ -44,5 +44,6 @@ internal static class ShownColumns
         FormerSetUps = row.TextOrNull(24),
         ResetBy = row.TextOrNull(25),
         ResetAt = row.InstantOrNull(26),
+        Branch = row.GetInt32(27),
     };
 }

@@ -73,6 +73,10 @@ public sealed record User(
     /// <summary>Of a member who was on a list that the organization brought here; null for others.</summary>
     public Membership? Membership { get; init; }
 
+    /// <summary>Number of the person's branch; 0 for the head office.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Branch { get; init; }
+
     /// <summary>False once the person has stopped reminders by text message. Codes and receipts still come.</summary>
     public bool WantsReminders { get; init; } = true;
 
@@ -111,6 +115,7 @@ public sealed record User(
             CreatedAt = CreatedAt,
             InvitationEndsAt = InvitationEndsAt,
             WantsReminders = WantsReminders,
+            Branch = Branch,
         };
 
     public override string ToString() => $"user {Id}";

@@ -250,6 +250,7 @@ internal sealed class UserAccounts(
             ConsentVersion = row.ConsentVersion,
             ConsentAt = row.ConsentAt,
             Membership = MembershipOf(row),
+            Branch = row.Branch,
             WantsReminders = row.RemindersStoppedAt is null,
             SetUpBy = row.Type is UserType.OriginatorAdmin or UserType.OriginatorAgent
                 ? AdminAccounts.SetUpBy(row)

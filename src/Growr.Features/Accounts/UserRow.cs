@@ -52,6 +52,9 @@ internal sealed class UserRow : ISealedRow
     public string? LastCommand { get; set; }
     /// <summary>Of a borrower: the agent who visits her; null when there is none.</summary>
     public string? AgentId { get; set; }
+    /// <inheritdoc cref="User.Branch"/>
+    public int Branch { get; set; }
+
     public required DateTimeOffset CreatedAt { get; init; }
     public DateTimeOffset? LastLoginAt { get; set; }
 

@@ -17,8 +17,13 @@ internal sealed record ExportTable(
     /// <summary>Begins the file's name, and the sheet's.</summary>
     public const string SandboxMark = "TEST";
 
-    public ExportTable WithoutLast(int columns) =>
-        new(Name, Head[..^columns], Rows.Select(row => (IReadOnlyList<object?>)[.. row.SkipLast(columns)]));
+    /// <summary>The same without the columns that have some headings.</summary>
+    public ExportTable Without(IEnumerable<string> headings)
+    {
+        var kept = Head.Index().ExceptBy(headings, column => column.Item).Select(column => column.Index).ToArray();
+        return kept.Length == Head.Length ? this : new(Name, [.. kept.Select(at => Head[at])],
+            Rows.Select(row => (IReadOnlyList<object?>)Array.ConvertAll(kept, at => row[at])));
+    }
 
     /// <summary>The same from a sandbox: each row says so in a last column, as rows are copied into other
     /// sheets.</summary>

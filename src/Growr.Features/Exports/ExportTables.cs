@@ -15,17 +15,22 @@ namespace Growr.Features.Exports;
 /// What an organization's accountant takes away, each as a table of a period: loans, payments, capital, risk, and the
 /// double-entry journal with its balances.
 /// </summary>
-internal sealed class ExportTables(GrowrNode node, Organization organization, ExportNames names)
+internal sealed class ExportTables(GrowrNode node, Organization organization, ExportNames names, LedgerView view)
 {
     public static readonly ImmutableArray<string> Names =
         ["loans", "payments", "funding", "journal", "balances", "risk", "charges"];
 
     // Release 1.x had neither of these.
     private static readonly ImmutableArray<string> LaterMoneyColumns =
-        ["Guarantee", "Guarantor", .. ExportNames.NumberColumns];
+        ["Guarantee", "Guarantor", .. ExportNames.NumberColumns, OfficeColumns.Branch];
 
     private static readonly ImmutableArray<string> LaterLoanColumns =
-        [.. ExportNames.NumberColumns, "Interest rate per year", "Number of instalments"];
+    [
+        .. ExportNames.NumberColumns, "Interest rate per year", "Number of instalments", OfficeColumns.Branch,
+        OfficeColumns.Purpose,
+    ];
+
+    private readonly OfficeColumns _office = new(organization);
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
     private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
@@ -37,19 +42,22 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, LedgerView view = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
-        var tables = new ExportTables(call.Node, call.Organization, ExportNames.Of(call, lists));
+        var tables = new ExportTables(call.Node, call.Organization, ExportNames.Of(call, lists), view);
         var ledger = call.Get<Ledger>();
-        return name switch
+        var table = name switch
         {
             "loans" => await AsClosedAsync(tables.Loans(await RowsAsync()), LaterLoanColumns),
-            "payments" => await AsClosedAsync(tables.Payments(await RowsAsync()), LaterMoneyColumns),
+            "payments" => await AsClosedAsync(
+                tables.Payments(await RowsAsync()), LaterMoneyColumns.Add(OfficeColumns.BankAccount)),
             "funding" => tables.Funding(await RowsAsync()),
             "risk" => tables.Risk(await RowsAsync()),
             "journal" => await AsClosedAsync(
                 tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, view)), LaterMoneyColumns),
-            "charges" => tables.Charges(ledger.ReadAsync(call.Organization, from, until, stop)),
+            "charges" => new ChargesTable(call, lists, tables.ProjectOf).Of(
+                ledger.ReadAsync(call.Organization, from, until, stop, new() { Branch = view.Branch })),
             _ => Balances(await BalancesAsync()),
         };
+        return table.Without(tables._office.Unused);
 
         // The cash basis moves lines within each posting, so it cannot be made from the sums of a report.
         async Task<List<AccountBalance>> BalancesAsync() =>
@@ -58,13 +66,13 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 : (await OpenAsync()).Balances(from, until, stop);
 
         // Months that were closed before release 2.0.0 keep their files.
-        async Task<ExportTable> AsClosedAsync(ExportTable table, ImmutableArray<string> later) =>
+        async Task<ExportTable> AsClosedAsync(ExportTable whole, ImmutableArray<string> later) =>
             (await call.Get<Months>().PeriodsAsync(call.Tenant))
             .Any(closing => closing.HasEarlierJournal && until <= closing.Until)
-                ? table.WithoutLast(later.Length)
-                : table;
+                ? whole.Without(later)
+                : whole;
 
-        async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, stop);
+        async Task<PastRows> RowsAsync() => new((await OpenAsync()).Loans, from, until, view, stop);
 
         Task<LedgerReading> OpenAsync() => ledger.OpenAsync(call.Organization, from, until, view, stop);
     }
@@ -98,6 +106,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 ? AllLoansAsync().Where(one => rows.IsIn(one.Entry.AppliedOn))
                 : names.AlongAsync(rows.Loans().ToAsyncEnumerable(), one => one.Entry.Key)
             let loan = row.Entry
+            where view.Shows(loan.Branch)
             let borrower = names.BorrowerOf(loan.Key)
             select (IReadOnlyList<object?>)
                 [
@@ -122,6 +131,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     .. names.NumbersOf(loan.Key),
                     row.InterestRate,
                     row.Instalments,
+                    _office.BranchOf(loan.Branch),
+                    _office.PurposeOf(loan.Purpose),
                 ]
         );
 
@@ -151,6 +162,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Made by",
                 "Confirmed by",
                 .. LaterMoneyColumns,
+                OfficeColumns.BankAccount,
             ],
             from row in names.AlongAsync(
                 rows.Payments().ToAsyncEnumerable(),
@@ -158,6 +170,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             let entry = row.Entry
             let borrower = names.BorrowerOf(entry.LoanKey)
             let split = row.Split
+            let branch = row.Branch ?? names.LoanOf(entry.LoanKey).Branch
+            where view.Shows(branch)
             select (IReadOnlyList<object?>)
                 [
                     entry.Key.Value,
@@ -184,6 +198,9 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     row.Guarantee,
                     names.GuarantorOf(entry.LoanKey, row.Guarantee),
                     .. names.NumbersOf(entry.LoanKey),
+                    _office.BranchOf(branch),
+                    OfficeColumns.BankAccountOf(
+                        entry.BankAccount, entry is { Rail: PaymentRail.Bank, Method: not ConfirmationMethod.Moved }),
                 ]
         );
 
@@ -205,8 +222,10 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Investor",
                 "Reference",
                 "Takes back",
+                OfficeColumns.BankAccount,
             ],
             from row in rows.Funding(Book("funding"))
+            where view.Shows(OfficeLists.HeadOffice)
             select (IReadOnlyList<object?>)
                 [
                     row.Text("key"),
@@ -223,6 +242,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     names.InvestorOf(row.TextOrNull("investorRef")),
                     row.TextOrNull("proof"),
                     row.TextOrNull("reverts"),
+                    OfficeColumns.BankAccountOf(
+                        row["bankAccount"]?.GetValue<int>(), row.Text("fundingNetwork") == "BANK"),
                 ]
         );
 
@@ -268,38 +289,9 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     posting.Guarantee,
                     names.GuarantorOf(posting.LoanKey, posting.Guarantee),
                     .. names.NumbersOf(posting.LoanKey),
+                    _office.BranchOf(posting.Branch),
                 ]
         );
-
-    /// <summary>What each posting has added to the tax and the premiums that are owed.</summary>
-    private ExportTable Charges(IAsyncEnumerable<Posting> postings) =>
-        new(
-            "Charges",
-            ["Date", "Text", "Loan", "Borrower", "Project", "Contract amount", "Tax", "Premium", "Currency",
-                "Reference", .. ExportNames.NumberColumns],
-            from posting in names.AlongAsync(
-                postings.Where(posting => (Owed(posting, LedgerAccount.LoanTax), Owed(posting, LedgerAccount.Premiums))
-                    is not (null, null)),
-                posting => posting.LoanKey)
-            let loan = posting.LoanKey is { } key ? names.LoanOf(key) : null
-            select (IReadOnlyList<object?>)
-                [
-                    posting.On,
-                    posting.Text,
-                    loan?.Key.Value,
-                    loan is null ? null : names.BorrowerOf(loan.Key)?.Name,
-                    loan is null ? null : ProjectOf(loan.ProjectKey),
-                    loan?.ContractAmount,
-                    Owed(posting, LedgerAccount.LoanTax),
-                    Owed(posting, LedgerAccount.Premiums),
-                    posting.Lines[0].Amount.Currency.Code,
-                    posting.Reference,
-                    .. names.NumbersOf(posting.LoanKey),
-                ]
-        );
-
-    private static Money? Owed(Posting posting, LedgerAccount account) =>
-        posting.Lines.Where(line => line.Account == account).Select(line => (Money?)-line.Amount).SingleOrDefault();
 
     private ExportTable Risk(PastRows rows) =>
         new(

@@ -13,7 +13,7 @@ namespace Growr.Features.Exports;
 /// The loans, payments and capital of a period as they stood on its last day. They have the days of the journal, so
 /// the rows of a closed month stay as they are.
 /// </summary>
-internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, CancellationToken stop)
+internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, LedgerView view, CancellationToken stop)
 {
     private readonly DateOnly _last = until < loans.Calendar.Today ? until : loans.Calendar.Today;
 
@@ -37,7 +37,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         var replayed =
             from loan in loans.All(stop)
             let state = loan.GoTo(_last).State
-            where state.Account is not null
+            where state.Account is not null && view.Shows(state.Branch)
             let risk = PortfolioRisk.Of(state.Account!.Currency, Exposure.Of(state.Account), _last)
             select (Project: state.Application!.ProjectKey, Risk: risk);
         var ended = (loans.Ended?.Projects ?? [])
@@ -91,7 +91,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     /// running loans, which are listed anyway.</summary>
     private bool IsChange(BookedEvent booked) => IsIn(booked.On) && (booked.On < loans.Calendar.PresentJournalFrom
         || booked.Event is not (LoanRepaid or LoanReopened or LoanDefaulted or LoanCured or WriteOffUndone
-            or MeetingNoted or MeetingStatusSet));
+            or MeetingNoted or MeetingStatusSet or BranchChanged));
 
     // The book of payments does not say whose money it was.
     private IEnumerable<ExportedPayment> WithGuarantees(ExportedPayment[] rows)
@@ -116,7 +116,8 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         foreach (var loan in loans.Of(ofLoan.Select(some => some.Key), stop))
         {
             var booked = loan.Events.ToLookup(one => BookedEvent.PaymentOf(one.Event), one => one.On);
-            foreach (var row in ofLoan[loan.State.Key])
+            var branch = loan.GoTo(_last).State.Branch;
+            foreach (var row in ofLoan[loan.State.Key].Select(row => row with { Branch = branch }))
                 if (booked[row.Entry.Key].ToList() is not [var day, .. var takenBack])
                 {
                     if (!row.IsReversed && IsIn(row.Entry.On) && row.Entry.On >= loans.Calendar.FirstOpenOn)
@@ -161,6 +162,9 @@ internal sealed record ExportedPayment(JsonObject Value, PaymentEntry Entry, str
 {
     /// <summary>Number of the guarantee whose guarantor has paid or got the money; null for the borrower's.</summary>
     public int? Guarantee { get; init; }
+
+    /// <summary>That of its loan on the last day; null for the one that the loan has today.</summary>
+    public int? Branch { get; init; }
 
     public bool IsReversed => Entry.Status == PaymentStatus.Reversed;
 

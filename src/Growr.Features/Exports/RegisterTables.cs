@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Growr.Actors.Accounting;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
@@ -12,18 +13,19 @@ using Growr.Features.Sheets;
 namespace Growr.Features.Exports;
 
 /// <summary>The spreadsheets that have no period, and show how things stand today.</summary>
-internal sealed class RegisterTables(Call call, ListReader lists)
+internal sealed class RegisterTables(Call call, ListReader lists, LedgerView view)
 {
     public static readonly ImmutableArray<string> Names = ["members", "guarantees", "collateral", "held"];
 
     private readonly ExportNames _names = ExportNames.Of(call, lists);
+    private readonly OfficeColumns _office = new(call.Organization);
 
     /// <summary>A table of the caller's organization, by one of <see cref="Names"/>.</summary>
     /// <exception cref="RefusedError">FORBIDDEN: the members, for a key that may not read people.</exception>
-    public static async Task<ExportTable> ReadAsync(Call call, string name)
+    public static async Task<ExportTable> ReadAsync(Call call, string name, LedgerView view = default)
     {
-        var tables = new RegisterTables(call, await call.Node.ListsAsync(call.Tenant));
-        return name switch
+        var tables = new RegisterTables(call, await call.Node.ListsAsync(call.Tenant), view);
+        var table = name switch
         {
             "members" when !call.Caller.KnowsPeople =>
                 throw new RefusedError(Codes.Forbidden, "The list of members needs an API key with READ_PEOPLE."),
@@ -32,6 +34,7 @@ internal sealed class RegisterTables(Call call, ListReader lists)
             "collateral" => tables.Collateral(),
             _ => await tables.HeldAsync(),
         };
+        return table.Without(tables._office.Unused);
     }
 
     /// <summary>Its headings are those of the import.</summary>
@@ -45,10 +48,11 @@ internal sealed class RegisterTables(Call call, ListReader lists)
             "Members",
             [
                 "Member number", "Name", "Phone", "Card", "Email", "Member since", "Group", "Agent", "Status",
-                "Limit on guarantees",
+                "Limit on guarantees", OfficeColumns.Branch,
             ],
             from member in people.Values
             where member is { Type: UserType.Borrower, Status: not (UserStatus.Erased or UserStatus.Left) }
+                && view.Shows(member.Branch)
             orderby member.Name, member.Id.Value
             select (IReadOnlyList<object?>)
                 [
@@ -62,6 +66,7 @@ internal sealed class RegisterTables(Call call, ListReader lists)
                     member.AgentId is { } agent ? people.GetValueOrDefault(agent)?.Name : null,
                     CodeOf(member.Status),
                     limits.TryGetValue(member.Id, out var limit) ? Named(limit) : null,
+                    _office.BranchOf(member.Branch),
                 ]);
 
         // The import takes a bare number to be in the organization's currency.
@@ -80,10 +85,12 @@ internal sealed class RegisterTables(Call call, ListReader lists)
             "Guarantees",
             [
                 .. ExportNames.NumberColumns, "Borrower", "Guarantee", "Member number of the guarantor", "Guarantor",
-                "Status", "Amount", "Exposure", "Due", "Paid", "Claim", "Currency", "Loan",
+                "Status", "Amount", "Exposure", "Due", "Paid", "Claim", "Currency", "Loan", OfficeColumns.Branch,
             ],
             from one in _names.AlongAsync(all.ToAsyncEnumerable(), one => one.Given.Loan.Key)
             let loan = one.Given.Loan.Key
+            let branch = _names.LoanOf(loan).Branch
+            where view.Shows(branch)
             let guarantee = one.Given.Guarantee
             let guarantor = people.GetValueOrDefault(one.Guarantor)
             select (IReadOnlyList<object?>)
@@ -101,6 +108,7 @@ internal sealed class RegisterTables(Call call, ListReader lists)
                     guarantee.Figures.Claim,
                     guarantee.Figures.Amount.Currency.Code,
                     loan.Value,
+                    _office.BranchOf(branch),
                 ]);
     }
 
@@ -108,7 +116,7 @@ internal sealed class RegisterTables(Call call, ListReader lists)
         "Collateral",
         [
             .. ExportNames.NumberColumns, "Borrower", "Item", "Kind", "Identifier", "Status", "Value", "Valued on",
-            "Proceeds", "Currency", "Loan",
+            "Proceeds", "Currency", "Loan", OfficeColumns.Branch,
         ],
         from one in _names.AlongAsync(ItemsAsync(), one => one.Loan)
         select (IReadOnlyList<object?>)
@@ -124,6 +132,7 @@ internal sealed class RegisterTables(Call call, ListReader lists)
                 one.Item.Proceeds,
                 one.Item.Value.Currency.Code,
                 one.Loan.Value,
+                _office.BranchOf(_names.LoanOf(one.Loan).Branch),
             ]);
 
     /// <summary>With the rests of transfers, so that it adds up to the account of held money.</summary>
@@ -136,36 +145,40 @@ internal sealed class RegisterTables(Call call, ListReader lists)
         var entries =
             from one in held
             let facts = one.Entry.Facts
+            where view.Shows(facts.Branch)
             let member = facts.MemberId is { } id ? members.GetValueOrDefault(id) : null
             select (IReadOnlyList<object?>)
                 [
                     member?.ShownNumber, member?.Name, facts.On, facts.Reference, CodeOf(facts.Account),
                     CodeOf(facts.HeldFor!.Value), facts.Amount, one.Rest, one.Rest.Currency.Code,
+                    _office.BranchOf(facts.Branch),
+                    OfficeColumns.BankAccountOf(facts.BankAccount, facts.Account == PaymentRail.Bank),
                 ];
         var rests =
             from transfer in await call.Get<UndividedTransfers>().OfAsync(call.Tenant)
-            where transfer.IsIncoming
+            where transfer.IsIncoming && view.Shows(OfficeLists.HeadOffice)
             select (IReadOnlyList<object?>)
                 [
                     null, null, transfer.On, transfer.Proof, CodeOf(transfer.Rail), "UNDIVIDED", transfer.Total,
-                    transfer.Rest, transfer.Rest.Currency.Code,
+                    transfer.Rest, transfer.Rest.Currency.Code, _office.BranchOf(OfficeLists.HeadOffice),
+                    OfficeColumns.BankAccountOf(transfer.BankAccount, transfer.Rail == PaymentRail.Bank),
                 ];
         return new(
             "Held",
             [
                 "Member number", "Member", "Value date", "Reference", "Account", "Reason", "Amount", "Still held",
-                "Currency",
+                "Currency", OfficeColumns.Branch, OfficeColumns.BankAccount,
             ],
             entries.Concat(rests));
     }
 
     private async IAsyncEnumerable<(LoanKey Loan, CollateralItem Item, string? Identifier)> ItemsAsync()
     {
-        foreach (var some in lists.All(Tables.Loans, new()).Chunk(ExportNames.PartMax))
+        foreach (var some in lists.Loans(new() { Branch = view.Branch }).Chunk(ExportNames.PartMax))
             foreach (var loan in await _names.ViewsAsync(some))
                 foreach (var (item, identifier) in await CollateralShown.OpenAsync(call, loan))
                     yield return (loan.Key, item, identifier);
     }
 
-    private static string CodeOf(Enum value) => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}");
+    public static string CodeOf(Enum value) => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}");
 }

@@ -35,6 +35,7 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
         IntentId = row.IntentId,
         Proof = row.Proof!,
         ValueDate = row.ValueDate,
+        BankAccount = row.BankAccount,
         IsSeparate = note.IsSeparate,
     };
 
@@ -46,6 +47,7 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
         IntentId = row.IntentId,
         Proof = row.Proof,
         ValueDate = row.ValueDate,
+        BankAccount = row.BankAccount,
         WithheldTax = row.WithheldTax,
         OfImportedLoans = row.OfImportedLoans,
     };

@@ -34,6 +34,9 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         {
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
             Loans = loans,
+            BankAccount = approved is null
+                ? await call.BankAccountAsync(Funding.BankAccount, account, Funding.SourceId)
+                : Funding.BankAccount,
             EarnsFrom = isSenior || loans is { SharesByTime: true } ? await LaterSigningDayAsync(call, intent) : null,
             Proposal = needsApproval ? new(IsSeparate: Funding.IsSeparate) : null,
         };

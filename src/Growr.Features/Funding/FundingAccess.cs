@@ -94,6 +94,12 @@ internal static class FundingAccess
             throw RefusedError.Invalid("funding.valueDate", "The value date cannot be in the future.");
     }
 
+    /// <summary>The bank account of capital, as its entry stores it. Money without a source came by bank.</summary>
+    /// <exception cref="RefusedError">VALIDATION, NOT_FOUND.</exception>
+    public static Task<int?> BankAccountAsync(this Call call, int? named, FundingView account, string? source) =>
+        call.BankAccountAsync(named, account.Sources.All(one => one.Source.Id != source || one.HasStatements),
+            call.FundsOf(account.ProjectKey), "funding.bankAccount");
+
     /// <summary>The hash of the contract that an intent's investor has signed.</summary>
     public static string? SignedHash(Intent? intent) =>
         intent?.Contract is { Investor: not null } signed ? signed.Commitment.Hash : null;

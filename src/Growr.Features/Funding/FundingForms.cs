@@ -1,4 +1,6 @@
 using Growr.Actors.Funding;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
 namespace Growr.Features.Funding;
 
@@ -37,6 +39,9 @@ internal sealed record IncomingFunding
     /// The same amount on the same day is still refused for one project and source.
     /// </summary>
     public bool ReusesReference { get; init; }
+
+    /// <summary>For money by bank: the number of its account. It is needed if several are open.</summary>
+    public int? BankAccount { get; init; }
 
     public override string ToString() => "money that came in";
 }
@@ -79,6 +84,14 @@ internal sealed record OutgoingFunding
     /// </summary>
     public bool ReusesReference { get; init; }
 
+    /// <summary>For money by bank: the number of its account. It is needed if several are open.</summary>
+    public int? BankAccount { get; init; }
+
+    /// <summary>The same with its bank account as entries store it.</summary>
+    /// <exception cref="RefusedError">VALIDATION, NOT_FOUND.</exception>
+    internal async Task<OutgoingFunding> PlacedAsync(Call call, FundingView account) =>
+        this with { BankAccount = await call.BankAccountAsync(BankAccount, account, SourceId) };
+
     internal FundingRow AsRow(FundingKey key) => new()
     {
         Key = key,
@@ -91,6 +104,7 @@ internal sealed record OutgoingFunding
         ValueDate = ValueDate,
         OfImportedLoans = OfImportedLoans,
         WithheldTax = WithheldTax,
+        BankAccount = BankAccount,
     };
 
     public override string ToString() => "money that went back";

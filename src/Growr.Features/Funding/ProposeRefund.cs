@@ -19,25 +19,26 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
     protected override async Task<OutOfOrderRefund> RunAsync(Call call)
     {
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        var row = (await Funding.PlacedAsync(call, account)).AsRow(key);
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
         if ((account.OutOfOrder ?? []).All(refund => refund.Row.Key != key))
-            await call.RequireNoCostDebtAsync(account, Funding.AsRow(key));
+            await call.RequireNoCostDebtAsync(account, row);
         var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof)
         {
-            Reuse = call.ReuseOf(account, Funding.AsRow(key), Funding.ReusesReference),
+            Reuse = call.ReuseOf(account, row, Funding.ReusesReference),
         };
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, row));
     }
 
-    private async Task<OutOfOrderRefund> SendAsync(Call call, FundingView account, FundingKey key)
+    private async Task<OutOfOrderRefund> SendAsync(Call call, FundingView account, FundingRow row)
     {
-        await call.RequireFreeReferenceAsync(account, key, Funding.Proof);
+        await call.RequireFreeReferenceAsync(account, row.Key, Funding.Proof);
         var proposal = new FundingCommands.ProposeRefund(
-            call.FundsOf(ProjectKey), call.Command, call.User, Funding.AsRow(key), Input.Words(Reason));
+            call.FundsOf(ProjectKey), call.Command, call.User, row, Input.Words(Reason));
         var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
         (await call.Node.Funding.Send(proposal with { Loans = loans })).OrThrow();
-        return ((await call.AccountAsync(ProjectKey)).OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == key)
+        return ((await call.AccountAsync(ProjectKey)).OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == row.Key)
             ?? throw RefusedError.NotFound("No such refund waits for a second admin.");
     }
 }

@@ -20,7 +20,10 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
     /// <summary>With the key of a proposal, this enters it.</summary>
     internal async Task<FundingRowView> PostAsync(Call call, FundingKey? approved)
     {
-        var (account, row) = (await call.AccountAsync(ProjectKey), Funding.AsRow(approved ?? call.NewEntry()));
+        var account = await call.AccountAsync(ProjectKey);
+        var row = approved is { } key
+            ? Funding.AsRow(key)
+            : (await Funding.PlacedAsync(call, account)).AsRow(call.NewEntry());
         var intent = await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
         if (account.Rows.All(entry => entry.Row.Key != row.Key))
@@ -61,6 +64,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         {
             OfImportedLoans = Funding.OfImportedLoans,
             WithheldTax = Funding.WithheldTax,
+            BankAccount = row.BankAccount,
             Loans = await call.RefundSumsAsync(account, Funding.SourceId),
             Proposal = needsApproval ? new() : null,
         })).OrThrow();

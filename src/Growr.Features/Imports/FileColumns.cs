@@ -6,7 +6,7 @@ using Growr.Features.MemberFiles;
 namespace Growr.Features.Imports;
 
 /// <summary>Reads the details of members' files from the rows of one list.</summary>
-internal sealed partial class FileColumns(string country, DateOnly today)
+internal sealed partial class FileColumns(string country, DateOnly today, GenderColumn genders)
 {
     // Only whole headings count, so that "Spouse ID number" and "Business address" are not taken for the member's.
     public static readonly ListForm Form = new(
@@ -22,6 +22,8 @@ internal sealed partial class FileColumns(string country, DateOnly today)
                 "=date of birth, =birth date, =birthday, =dob, =born, =date de naissance, =fecha de nacimiento, "
                 + "=tarehe ya kuzaliwa",
                 "The member's date of birth."),
+            new(GenderColumn.Name, ListValue.Text, "=gender, =sex, =genre, =sexe, =genero, =sexo, =jinsia",
+                "The member's gender."),
             new("address", ListValue.Text,
                 "=address, =home address, =physical address, =residential address, =residence, =adresse, =domicile, "
                 + "=adresse du domicile, =direccion, =domicilio, =anwani, =anwani ya nyumbani, =makazi",
@@ -60,6 +62,7 @@ internal sealed partial class FileColumns(string country, DateOnly today)
         {
             IdNumber = Given("idNumber") is { } typed && !IsNote(typed) ? MemberList.Plain(typed) : null,
             BirthDate = born,
+            Gender = genders.Read(row),
             Address = Given("address"),
             NextOfKin = Given("nextOfKin"),
             NextOfKinPhone = Given("nextOfKinPhone") is { } phone ? MemberList.Plain(phone) : null,
@@ -81,10 +84,10 @@ internal sealed partial class FileColumns(string country, DateOnly today)
         string? Given(string column) => MemberList.Given(row, column);
     }
 
-    /// <summary>Null unless a row has a note in place of its ID number.</summary>
-    public static string? WarningOf(ListRow row) => MemberList.Given(row, "idNumber") is { } typed && IsNote(typed)
+    /// <summary>Null unless a row has a note in place of its ID number or its gender.</summary>
+    public string? WarningOf(ListRow row) => MemberList.Given(row, "idNumber") is { } typed && IsNote(typed)
         ? $"{TypedText.Quoted(typed)} is not an ID number, so it is left out."
-        : null;
+        : genders.WarningOf(row);
 
     private static bool IsNote(string typed) =>
         !typed.Any(c => char.GetNumericValue(c) > 0) || Word().IsMatch(typed);

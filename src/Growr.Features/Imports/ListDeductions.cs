@@ -1,22 +1,29 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
+using Growr.Node.Running;
 
 namespace Growr.Features.Imports;
 
-/// <summary>What a payer should deduct for the members of a group. Those with nothing due are left out.</summary>
-/// <param name="GroupId">ID of the group.</param>
+/// <summary>What a payer should deduct for a group or a branch. Members with nothing due are left out.</summary>
 /// <param name="DueBy">Instalments until this day are added to what is overdue.</param>
+/// <param name="GroupId">ID of the group. Give either this or `branch`.</param>
+/// <param name="Branch">Number of the branch.</param>
 [Named("deductions"), Needs(Act.MoveLoans), Costly]
-internal sealed record ListDeductions(string GroupId, DateOnly DueBy) : ListQuery<Page<Deduction>>
+internal sealed record ListDeductions(DateOnly DueBy, string? GroupId = null, int? Branch = null)
+    : ListQuery<Page<Deduction>>
 {
     protected override async Task<Page<Deduction>> RunAsync(Call call)
     {
-        var group = (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId, "groupId"))).FirstOrDefault()
-            ?? throw Groups.Unknown;
+        if (GroupId is null == Branch is null)
+            throw RefusedError.Invalid("groupId", "Name either a group or a branch.");
         await call.Node.ListsAsync(call.Tenant);
         var index = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
-        var debts = MemberDebts.Of(call, index, group.MemberIds, await call.TodayAsync(), DueBy);
+        var members = call.ReadBranch(Branch) is { } branch
+            ? index.MembersOf(branch)
+            : (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId!, "groupId"))).FirstOrDefault()?.MemberIds
+                ?? throw Groups.Unknown;
+        var debts = MemberDebts.Of(call, index, members, await call.TodayAsync(), DueBy);
         var deductions =
             from loans in debts.Loans
             let due = loans.Select(loan => loan.AllDue).Aggregate((sum, one) => sum + one)

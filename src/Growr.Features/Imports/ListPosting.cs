@@ -67,6 +67,7 @@ internal sealed class ListPosting(
         {
             HeldFor = HeldFor.NotOwed,
             MemberId = member,
+            BankAccount = sent.BankAccount,
         };
         var entry = new CashFloatCommands.ProposeEntry(
             call.FloatOf(null), row.Command, call.User, Ids.NewRandom(), facts, today);
@@ -87,7 +88,7 @@ internal sealed class ListPosting(
                 ? Reuse.OfPayment(id, PaymentRail.Bank, sent.Proof, amount, total, sent.On)
                 : null,
         };
-        return (command with { TransferTotal = total, ValueDate = sent.On }, entry);
+        return (command with { TransferTotal = total, ValueDate = sent.On, BankAccount = sent.BankAccount }, entry);
     }
 
     /// <summary>The same whenever the list is sent, so that a payment which a crash has cut short is finished.

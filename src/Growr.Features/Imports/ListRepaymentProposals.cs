@@ -11,8 +11,9 @@ internal sealed record ListRepaymentProposals : ListQuery<Page<ProposedRepayment
     {
         var open = await call.Get<Proposals>()
             .ListAsync<SentRepaymentList>(call.OwnTenant, RepaymentListProposal.KindName);
-        var lists = open.ConvertAll(one =>
-            new ProposedRepaymentList(one.Change.Proof, one.Change.On, one.Change.Total, one.Change.DueBy, one.By));
+        var lists = open.ConvertAll(one => new ProposedRepaymentList(
+            one.Change.Proof, one.Change.On, one.Change.Total, one.Change.DueBy, one.By,
+            one.Change.BankAccount ?? OfficeLists.FirstBankAccount));
         return this.PageOf(lists, "list/", list => $"{list.ValueDate:O}/{list.Proof}");
     }
 }
@@ -23,5 +24,6 @@ internal sealed record ListRepaymentProposals : ListQuery<Page<ProposedRepayment
 /// <param name="TransferTotal">The amount of the whole transfer.</param>
 /// <param name="DueBy">Instalments until this day count as due.</param>
 /// <param name="ProposedBy">ID of the admin who sent it.</param>
+/// <param name="BankAccount">Number of the bank account that the money has reached.</param>
 internal sealed record ProposedRepaymentList(
-    string Proof, DateOnly ValueDate, Money TransferTotal, DateOnly DueBy, ActorId ProposedBy);
+    string Proof, DateOnly ValueDate, Money TransferTotal, DateOnly DueBy, ActorId ProposedBy, int BankAccount);

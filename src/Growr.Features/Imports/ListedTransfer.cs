@@ -1,4 +1,5 @@
 using Growr.Actors.Payments;
+using Growr.Features.Statements;
 
 namespace Growr.Features.Imports;
 
@@ -16,6 +17,12 @@ internal sealed record ListedTransfer(string Proof, DateOnly On)
 
     /// <summary>The group that the list should cover; null for all groups of the members whom it names.</summary>
     public string? GroupId { get; init; }
+
+    /// <summary>The branch whose members the list should cover, in place of a group.</summary>
+    public int? Branch { get; init; }
+
+    /// <inheritdoc cref="Payments.AddRepayment.BankAccount"/>
+    public int? BankAccount { get; init; }
 
     /// <inheritdoc cref="Payments.AddRepayment.IsSeparate"/>
     public bool IsSeparate { get; init; }
@@ -38,6 +45,8 @@ internal sealed record ListedTransfer(string Proof, DateOnly On)
             : throw RefusedError.Invalid("transferTotal", problem),
         DueBy = ImportForm.Day(fields, "dueBy"),
         GroupId = fields("groupId") is { } id ? Input.Id(id, "groupId") : null,
+        Branch = StatementForm.NumberIn(fields, "branch"),
+        BankAccount = StatementForm.NumberIn(fields, "bankAccount"),
         IsSeparate = ImportForm.Flag(fields, "isSeparate"),
         ReusesReference = ImportForm.Flag(fields, "reusesReference"),
     };

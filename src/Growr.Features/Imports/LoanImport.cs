@@ -303,7 +303,12 @@ internal sealed class LoanImport(
                 : null;
             var import = row.Import with
             {
-                Application = row.Import.Application with { SubjectDid = applicant.Subject, Reference = number },
+                Application = row.Import.Application with
+                {
+                    SubjectDid = applicant.Subject,
+                    Reference = number,
+                    Branch = borrower.Branch,
+                },
             };
             var done = (Replies.Done)(await node.Lending.Send(import)).OrThrow();
             node.BooksOf(tenant).Promise(import.EntityId, done.Version);

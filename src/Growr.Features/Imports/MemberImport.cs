@@ -6,6 +6,7 @@ using Growr.Features.Guarantees;
 using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
+using Growr.Features.Tenancy;
 
 namespace Growr.Features.Imports;
 
@@ -41,6 +42,10 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? GuaranteeLimit { get; init; }
 
+    /// <summary>The name of the branch that the row gives; null if the member is there already.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Branch { get; init; }
+
     /// <summary>Whether a code goes to the phone.</summary>
     public bool IsInvited { get; init; }
 
@@ -62,14 +67,19 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 /// <summary>An organization brings its members from a list.</summary>
 internal sealed class MemberImport(
     GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files,
-    GuaranteeLimits limits)
+    GuaranteeLimits limits, Branches branches)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
     private static readonly ListForm WithFiles = LimitColumn.AddedTo(FileColumns.Form);
     private static readonly ListForm WithoutFiles = LimitColumn.AddedTo(MemberList.Form);
 
-    public static ListForm FormOf(bool keepsFiles) => keepsFiles ? WithFiles : WithoutFiles;
+    private static readonly ListForm WithFilesAndBranches = BranchColumn.AddedTo(WithFiles);
+    private static readonly ListForm WithBranches = BranchColumn.AddedTo(WithoutFiles);
+
+    public static ListForm FormOf(bool keepsFiles, bool hasBranches) => hasBranches
+        ? keepsFiles ? WithFilesAndBranches : WithBranches
+        : keepsFiles ? WithFiles : WithoutFiles;
 
     /// <exception cref="RefusedError">FORBIDDEN for others than admins of an organization; VALIDATION: the list cannot
     /// be read, or not before the caller says more.</exception>
@@ -88,7 +98,7 @@ internal sealed class MemberImport(
         var organization = node.Organizations.First(one => one.Id == caller.Tenant);
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
         var list = await file.ReadListAsync(
-            FormOf(organization.FileRules is { AreKept: true }),
+            FormOf(organization.FileRules is { AreKept: true }, organization.BranchList().HasSeveral),
             form.Hints(organization.Currency, today, organization.TimeZone));
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
@@ -110,6 +120,7 @@ internal sealed class MemberImport(
         {
             // What has begun to be stored is finished, also when its sender has gone.
             await TakeAsync(caller, rows, form, ownLimits, isDryRun: false, CancellationToken.None);
+            await JoinBranchesAsync(caller, rows);
             await JoinGroupsAsync(caller.Tenant, rows);
         }
         return new ImportAnswer(
@@ -217,7 +228,7 @@ internal sealed class MemberImport(
     /// <summary>Refuses a row with a wrong detail before its member is added.</summary>
     private async Task ReadDetailsAsync(Organization organization, DateOnly today, List<ReadRow> rows, ImportForm form)
     {
-        var columns = new FileColumns(organization.Country, today);
+        var columns = new FileColumns(organization.Country, today, new(rows.Select(row => row.Row)));
         foreach (var row in rows.Where(row => row.Member is not null))
         {
             (row.Details, var fault) = columns.Read(row.Row);
@@ -228,6 +239,9 @@ internal sealed class MemberImport(
                 fault = new(Codes.Duplicate, "idNumber", number, FileStore.NumberIsTaken("idNumber").Message);
             if (fault is null)
                 (row.Limit, fault) = LimitColumn.Read(row.Row);
+            if (fault is null)
+                (row.Branch, fault) = BranchColumn.Read(row.Row, organization.BranchList());
+            row.Warning = columns.WarningOf(row.Row);
             if (fault is null)
                 continue;
             row.Member = null;
@@ -252,9 +266,12 @@ internal sealed class MemberImport(
                     added = await files.CompleteAsync(user, added, isDryRun);
                 var isSet = fate.User is { Id: var id } && ownLimits.TryGetValue(id, out var own) && own == row.Limit;
                 var limit = fate.Refusal is null && !isSet ? row.Limit : null;
-                var isCompleted = (added is not null || limit is not null) && fate.Outcome == MemberOutcome.Known;
+                var isMoved = row.Branch?.Number != (fate.User?.Branch ?? OfficeLists.HeadOffice);
+                var branch = fate.Refusal is null && isMoved ? row.Branch?.Name : null;
+                var isCompleted = (added, limit, branch) is not (null, null, null)
+                    && fate.Outcome == MemberOutcome.Known;
                 var shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
-                row.Shown = shown with { GuaranteeLimit = limit };
+                row.Shown = shown with { GuaranteeLimit = limit, Branch = branch };
             }
             if (!isDryRun)
                 await limits.SetAsync(caller.Tenant,
@@ -264,6 +281,14 @@ internal sealed class MemberImport(
                        select new LimitChange(row.Limit, row.Shown!.UserId),
                 ]);
         }
+    }
+
+    // Also those who are there already, because an interrupted run may have left their loans behind.
+    private async Task JoinBranchesAsync(Caller caller, List<ReadRow> rows)
+    {
+        foreach (var some in rows.Where(row => row is { Branch: not null, Shown.UserId: not null }).Chunk(PeopleAtOnce))
+            await branches.AssignAsync(caller.Tenant, caller.User, some.DistinctBy(row => row.Shown!.UserId)
+                .ToDictionary(row => row.Shown!.UserId!.Value, row => row.Branch!.Number));
     }
 
     private async Task JoinGroupsAsync(TenantId tenant, List<ReadRow> rows)
@@ -288,7 +313,7 @@ internal sealed class MemberImport(
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
             Details = added,
-            Warning = fate.Refusal is null ? FileColumns.WarningOf(row.Row) : null,
+            Warning = fate.Refusal is null ? row.Warning : null,
             IsInvited = fate.IsInvited,
             Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal
@@ -299,6 +324,8 @@ internal sealed class MemberImport(
     // Below the phones, a sum has at most how many members there are.
     private const int CountDigitsMax = 5;
 
+    private const int PeopleAtOnce = 500;
+
     private sealed record ReadRow(ListRow Row, ImportedMember? Member)
     {
         public ImportedMember? Member { get; set; } = Member;
@@ -306,6 +333,10 @@ internal sealed class MemberImport(
         public FileDetails? Details { get; set; }
 
         public Money? Limit { get; set; }
+
+        public NamedItem? Branch { get; set; }
+
+        public string? Warning { get; set; }
 
         public MemberImportRow? Shown { get; set; }
     }

@@ -22,8 +22,10 @@ internal sealed class RepaymentImport(
     public async Task<ImportAnswer> RunAsync(Call call, SentFile file, ImportForm form, ListedTransfer sent)
     {
         var (lender, today) = (call.Organization, await call.TodayAsync());
-        if (sent.FaultOn(today) is { } fault)
+        var accounts = lender.BankList();
+        if ((sent.FaultOn(today) ?? accounts.BankFault(sent.BankAccount, isAtBank: true, "bankAccount")) is { } fault)
             throw new RefusedError(fault);
+        sent = sent with { BankAccount = accounts.BankAccountOf(sent.BankAccount, isAtBank: true) };
         var list = await file.ReadListAsync(RepaymentList.Form, form.Hints(lender.Currency, today, lender.TimeZone));
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
@@ -36,7 +38,9 @@ internal sealed class RepaymentImport(
             LoanNumbers.Of(list.Rows, index, lookup), lender.Currency);
         var rows = list.Rows.Select(reader.Read).ToList();
         var listed = rows.Select(row => row.Borrower?.Id).OfType<ActorId>().ToHashSet();
-        var absent = await AbsentAsync(call, sent.GroupId, listed);
+        var absent = call.ReadBranch(sent.Branch) is { } branch
+            ? index.Find(index.MembersOf(branch).Except(listed).Cast<ActorId?>())
+            : await AbsentAsync(call, sent.GroupId, listed);
 
         var (transfer, debts) = await StateAsync(call, index, [.. listed, .. absent.Keys], sent);
         if (transfer is { IsIncoming: false } || transfer?.Total.Currency is { } other && other != lender.Currency)
@@ -102,6 +106,8 @@ internal sealed class RepaymentImport(
         if (transfer is not null && transfer.Total != total)
             return new(Codes.Conflict, $"This reference belongs to a transfer of {transfer.Total} on "
                 + $"{ValueDate.Text(transfer.On)}. Give that total and that day for each of its parts.");
+        if (transfer?.AccountFault(sent.BankAccount) is { } elsewhere)
+            return elsewhere;
         var unread = plan.Rows.FirstOrDefault(row => row is { Outcome: LoanOutcomeOfImport.Refused, Amount: null });
         if (transfer is null && sent.Total is null && unread is not null)
             return Refusal.Invalid("transferTotal", $"The amount in line {unread.Line} cannot be read, so the list has "

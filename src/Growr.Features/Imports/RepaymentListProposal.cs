@@ -24,9 +24,10 @@ internal sealed class RepaymentListProposal(Func<Task> post)
         var subject = $"{sent.ProofIn(call.Tenant).Key}:{sent.On.DayNumber}";
         var lines = rows.Where(row => row.Borrower is not null)
             .Select(row => $"{row.Borrower!.Id} {row.LoanKey} {row.Amount!.Value.MinorUnits}")
-            .Order(StringComparer.Ordinal).Append($"{subject} {total.MinorUnits} {sent.LastDueOn.DayNumber}");
+            .Order(StringComparer.Ordinal)
+            .Append($"{subject} {total.MinorUnits} {sent.LastDueOn.DayNumber} {sent.BankAccount}");
         var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
-        var list = new SentRepaymentList(digest, sent.Proof, sent.On, total, sent.LastDueOn);
+        var list = new SentRepaymentList(digest, sent.Proof, sent.On, total, sent.LastDueOn, sent.BankAccount);
         // An upload has no command ID, so an interrupted run is recognized by its list.
         var upload = call with { ClientId = digest };
         if (await call.Get<Proposals>().SubmitAsync(upload, this, subject, list) == ProposalOutcome.Waits)
@@ -40,4 +41,5 @@ internal sealed class RepaymentListProposal(Func<Task> post)
     public override Task CarryOutAsync(Call call, Agreed<SentRepaymentList> agreed) => post();
 }
 
-internal sealed record SentRepaymentList(string Digest, string Proof, DateOnly On, Money Total, DateOnly DueBy);
+internal sealed record SentRepaymentList(
+    string Digest, string Proof, DateOnly On, Money Total, DateOnly DueBy, int? BankAccount);

@@ -22,11 +22,12 @@ namespace Growr.Features.Loans;
 /// <param name="BorrowerName">Any part of the borrower's name; accents and capitals do not matter.</param>
 /// <param name="Running">True for only loans that are DISBURSED or DEFAULTED.</param>
 /// <param name="AtRisk">True for only the loans that `lendingFigures` counts in `atRisk30`.</param>
+/// <param name="Branch">Only the loans of this branch.</param>
 [Named("loans"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
 internal sealed record ListLoans(
     ProjectKey? ProjectKey = null, LoanStatus? Status = null, ActorId? BorrowerId = null, ActorId? AgentId = null,
     int? LateByMoreThan = null, DateOnly? DueUntil = null, string? Search = null, LoanOrder? OrderBy = null,
-    bool Descending = false, string? BorrowerName = null, bool Running = false, bool AtRisk = false)
+    bool Descending = false, string? BorrowerName = null, bool Running = false, bool AtRisk = false, int? Branch = null)
     : ListQuery<SummedPage<LoanView, LoanTotals>>
 {
     protected override async Task<SummedPage<LoanView, LoanTotals>> RunAsync(Call call)
@@ -63,6 +64,7 @@ internal sealed record ListLoans(
             LateByMoreThan = LateByMoreThan,
             IsRunning = Running,
             IsAtRisk = AtRisk,
+            Branch = call.ReadBranch(Branch),
             Agent = OwnerKey.Of(call.Node, call.Tenant)
                 .AliasOf(call.Scope == Scope.AssignedBorrowers ? call.User : AgentId),
         };

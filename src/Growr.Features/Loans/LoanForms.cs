@@ -50,6 +50,9 @@ internal sealed record LoanForm
     /// <summary>For a top-up: the loan that it settles; by default the smallest one that it can settle.</summary>
     public LoanKey? Settles { get; init; }
 
+    /// <summary>Number of one of the organization's `purposes`. It decides nothing.</summary>
+    public int? Purpose { get; init; }
+
     public override string ToString() => $"application for {ProjectKey}";
 }
 

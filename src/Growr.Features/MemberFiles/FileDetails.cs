@@ -9,6 +9,9 @@ public sealed record FileDetails
     /// <summary>Date of birth.</summary>
     public DateOnly? BirthDate { get; init; }
 
+    /// <summary>It is only counted by `reach`, and decides nothing.</summary>
+    public Gender? Gender { get; init; }
+
     /// <summary>Where the member lives, on one line of up to 120 characters.</summary>
     public string? Address { get; init; }
 
@@ -55,6 +58,7 @@ public sealed record FileDetails
     {
         IdNumber = IdNumber ?? other.IdNumber,
         BirthDate = BirthDate ?? other.BirthDate,
+        Gender = Gender ?? other.Gender,
         Address = Address ?? other.Address,
         NextOfKin = NextOfKin ?? other.NextOfKin,
         // A name must not get the phone number of another relative.
@@ -69,6 +73,7 @@ public sealed record FileDetails
     {
         IdNumber = other.IdNumber is null ? IdNumber : null,
         BirthDate = other.BirthDate is null ? BirthDate : null,
+        Gender = other.Gender is null ? Gender : null,
         Address = other.Address is null ? Address : null,
         NextOfKin = other.NextOfKin is null ? NextOfKin : null,
         NextOfKinPhone = other.NextOfKinPhone is null ? NextOfKinPhone : null,

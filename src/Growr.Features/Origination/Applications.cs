@@ -4,12 +4,14 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Origination;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
 using Growr.Features.Documents;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Origination;
 
@@ -36,6 +38,7 @@ internal sealed class Applications(
         application = application with
         {
             Language = await LanguageAsync(call, borrower.Id),
+            Branch = await call.BranchOfAsync(borrower.Id),
             HasSeniorTerms = senior is not null,
             DecideUntil = project.Offer.DecisionDays is { } days ? application.On.AddDays(days) : null,
             TermsVersion = project.TermsVersion,
@@ -97,6 +100,15 @@ internal sealed class Applications(
         await BorrowingAsync(tenant, person, marks.OfSamePerson).AnyAsync() ? OtherAccount.SamePerson
         : await BorrowingAsync(tenant, person, marks.OfNamesakes).AnyAsync() ? OtherAccount.Namesake
         : OtherAccount.None;
+
+    /// <summary>Call it before a code or a request is used up.</summary>
+    /// <exception cref="RefusedError">VALIDATION, NOT_FOUND.</exception>
+    public static async Task RequirePurposeAsync(Call call, int? purpose, LoanKey key, string field)
+    {
+        if (purpose is { } number && call.Organization.PurposeList().ChoiceFault(number, field) is { } fault
+            && await call.FindApplicationAsync(key) is null)
+            throw new RefusedError(fault);
+    }
 
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
     public static bool AreProven(VerificationResult result) =>

@@ -16,10 +16,11 @@ namespace Growr.Features.Origination;
 /// Other ways are open only to borrowers who apply themselves.</param>
 /// <param name="IsTopUp">True if its payout is to settle a running loan, whose place it then takes.</param>
 /// <param name="Settles">For a top-up: the loan that it settles; by default the smallest one that it can.</param>
+/// <param name="Purpose">Number of one of the organization's `purposes`. It decides nothing.</param>
 [Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ApplyForBorrower(
     ActorId BorrowerId, [property: Id] string Key, string Otp, PayoutTo? PayoutTo = null, bool IsTopUp = false,
-    LoanKey? Settles = null) : Command<LoanView>
+    LoanKey? Settles = null, int? Purpose = null) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
@@ -32,6 +33,7 @@ internal sealed record ApplyForBorrower(
                     + "`requestApplicationOtp`.");
         var loan = OnBehalf.LoanOf(call, Key);
         var project = await call.OpenProjectAsync(asked.ProjectKey, loan);
+        await Applications.RequirePurposeAsync(call, Purpose, loan, "purpose");
         (await call.Node.Behalf.Agree(id, call.Command, call.User, Input.Code(Otp))).OrThrow();
         call.Get<PendingCodes>().Forget(Key);
         using var applicant = await Applicant.OfAsync(call, record, project.Key);
@@ -45,6 +47,7 @@ internal sealed record ApplyForBorrower(
             PayoutTargets.Sealed(call, applicant, loan, payoutTo), today)
         {
             DueDates = planned.DueDates,
+            Purpose = Purpose,
             IsTopUp = IsTopUp || Settles is not null,
         };
         application = await new TopUpApplication(call, applicant, loan, project.Offer.LoanTerms)

@@ -30,6 +30,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             ? call.Keys.MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
             : call.NewKey("loan"));
         var (project, today) = (await call.OpenProjectAsync(form.ProjectKey, key), await call.TodayAsync());
+        await Applications.RequirePurposeAsync(call, form.Purpose, key, "application.purpose");
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, form.Amount, form.Duration), call.Organization, form.FirstDueOn,
             form.DueDay, today, isRepeat: await call.FindApplicationAsync(key) is not null);
@@ -47,6 +48,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             LoanEvidence.Of(result, criteria), PayoutTargets.Sealed(call, applicant, key, payoutTo), today)
         {
             DueDates = planned.DueDates,
+            Purpose = form.Purpose,
             IsTopUp = form.IsTopUp || form.Settles is not null,
         };
         application = await new TopUpApplication(call, applicant, key, project.Offer.LoanTerms)

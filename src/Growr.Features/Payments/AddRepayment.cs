@@ -28,10 +28,12 @@ namespace Growr.Features.Payments;
 /// <param name="Guarantee">Number of the guarantee whose guarantor has paid this. LIMIT_EXCEEDED beyond
 /// the amount that the guarantor has signed for.</param>
 /// <param name="IsUnusual">True if the amount is meant, even if `repaymentCheck` finds it unusual.</param>
+/// <param name="BankAccount">For money by bank: the number of its account. It is needed if several are open.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated, WithoutReceipt]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false,
-    Money? TransferTotal = null, bool ReusesReference = false, int? Guarantee = null, bool IsUnusual = false)
+    Money? TransferTotal = null, bool ReusesReference = false, int? Guarantee = null, bool IsUnusual = false,
+    int? BankAccount = null)
     : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
@@ -53,6 +55,7 @@ internal sealed record AddRepayment(
             TransferTotal = TransferTotal,
             ReportedTotal = reported?.Total,
             Guarantee = Guarantee,
+            BankAccount = await call.BankAccountAsync(BankAccount, Rail == PaymentRail.Bank, call.IdOf(key)),
         };
         var money = new HandEntry.Incoming(entry.EntityId, PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount,
             ValueDate ?? day, entry.Proof, IsSeparate, Rail)
@@ -65,7 +68,8 @@ internal sealed record AddRepayment(
         return await entries.EnterAsync(call, money, async () =>
         {
             var isDoubted = await entries.IsDoubtedAsync(call, money) || await LooksMistypedAsync(call, money)
-                || (reported is null && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money));
+                || (reported is null
+                    && await call.Get<UndividedTransfers>().NeedsApprovalAsync(call, money, entry.BankAccount));
             var dated = entry with { ValueDate = ValueDate, AwaitsDate = entryDay.IsInDoubt };
             (await call.Node.Payments.Send(dated with { IsDoubted = isDoubted })).OrThrow();
             await call.ShownAsync(LoanKey);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Payments;
@@ -27,6 +28,13 @@ internal static class CashBook
     /// <summary>The float of a person, or for null that of the office.</summary>
     public static EntityId FloatOf(this Call call, ActorId? person) =>
         CashFloat.IdOf(call.OwnTenant, person ?? CashFloat.Office);
+
+    /// <summary>The branch of a person's cash box. That of the office is the head office's.</summary>
+    public static async Task<int> BranchOfAsync(this Call call, ActorId? person) =>
+        person is { } id && call.Organization.BranchList().HasSeveral
+        && await call.Get<UserAccounts>().FindAsync(id) is { } holder && holder.Tenant == call.Tenant
+            ? holder.Branch
+            : OfficeLists.HeadOffice;
 
     public static async Task<CashEntry> EntryAsync(Call call, EntityId id, string key) =>
         call.Opened((await OfAsync(call.Node, id)).First(entry => entry.Key == key));

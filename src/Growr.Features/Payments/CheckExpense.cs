@@ -1,3 +1,5 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Payments;
@@ -8,13 +10,18 @@ namespace Growr.Features.Payments;
 /// </summary>
 /// <param name="Account">The account that has paid them.</param>
 /// <param name="Amount">The amount that was typed.</param>
+/// <param name="BankAccount">For money by bank: the number of its account. It is needed if several are open.</param>
 [Named("expenseCheck"), Needs(Act.MoveLoans), Costly]
-internal sealed record CheckExpense(PaymentRail Account, Money Amount) : Query<UnusualAmount?>
+internal sealed record CheckExpense(PaymentRail Account, Money Amount, int? BankAccount = null) : Query<UnusualAmount?>
 {
+    public static CheckExpense Of(CashFacts facts) => new(facts.Account, facts.Amount,
+        facts.Account == PaymentRail.Bank ? facts.BankAccount ?? OfficeLists.FirstBankAccount : null);
+
     public async Task<UnusualAmount?> FindAsync(Call call)
     {
+        var bankAccount = call.Organization.ReadBankAccount(BankAccount, Account == PaymentRail.Bank);
         var held = await call.Get<IMoneyAccounts>()
-            .BalanceAsync(call, Account, Amount.Currency, await call.TodayAsync());
+            .BalanceAsync(call, LedgerAccount.Of(Account, bankAccount), Amount.Currency, await call.TodayAsync());
         return Amount.IsPositive && Amount > held ? new(AmountDoubt.AboveBalance, held) : null;
     }
 

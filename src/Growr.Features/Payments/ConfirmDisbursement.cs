@@ -18,12 +18,13 @@ namespace Growr.Features.Payments;
 /// parts share one proof, rail and day, and together cannot exceed this.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference, such as a cheque number. The
 /// same amount on the same day is still refused.</param>
+/// <param name="BankAccount">For money by bank: the number of its account. It is needed if several are open.</param>
 [Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmDisbursement(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
-    bool ReusesReference = false) : ApprovingCommand<PaymentView>
+    bool ReusesReference = false, int? BankAccount = null) : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
-        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference)
+        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference, BankAccount: BankAccount)
             .SendAsync(call, way => way == PaymentDirection.Disbursement);
 }

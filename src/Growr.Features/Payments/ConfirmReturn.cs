@@ -20,12 +20,14 @@ namespace Growr.Features.Payments;
 /// same amount on the same day is still refused.</param>
 /// <param name="MayUseOfficeCash">For cash: true takes it from the cash box of the office if you hold less than that.
 /// Otherwise it is taken from your own.</param>
+/// <param name="BankAccount">For money by bank: the number of its account. It is needed if several are open.</param>
 [Needs(Act.CollectCash), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record ConfirmReturn(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null, Money? TransferTotal = null,
-    bool ReusesReference = false, bool MayUseOfficeCash = true) : ApprovingCommand<PaymentView>
+    bool ReusesReference = false, bool MayUseOfficeCash = true, int? BankAccount = null)
+    : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
-        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference, MayUseOfficeCash)
+        new Confirmation(Key, Code, Proof, ValueDate, TransferTotal, ReusesReference, MayUseOfficeCash, BankAccount)
             .SendAsync(call, way => way is not (PaymentDirection.Disbursement or PaymentDirection.Repayment));
 }

@@ -10,7 +10,7 @@ namespace Growr.Features.Payments;
 /// <summary>What makes a payment count: the borrower's code for cash, for the rest a proof from an admin.</summary>
 internal sealed record Confirmation(
     PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate, Money? TransferTotal = null,
-    bool ReusesReference = false, bool MayUseOfficeCash = false)
+    bool ReusesReference = false, bool MayUseOfficeCash = false, int? BankAccount = null)
 {
     /// <param name="call">Of who confirms.</param>
     /// <param name="isMeant">Payments of other directions are not found.</param>
@@ -31,6 +31,10 @@ internal sealed record Confirmation(
             && await call.Get<Guarantors>().PersonAsync(loan, payment.Facts.Guarantee) is null;
         if ((Code is not null || isCashReceipt) && TransferTotal is not null)
             throw RefusedError.Invalid("transferTotal", "Leave this out: cash is not a part of a transfer.");
+        // A repayment has its account already.
+        var isAtBank = Proof is not null
+            && payment.Facts is { Rail: PaymentRail.Bank, Direction: not PaymentDirection.Repayment };
+        var account = await call.BankAccountAsync(BankAccount, isAtBank, call.IdOf(Key));
         var approved = payment.Facts.NeedsChecker || isCashReceipt ? await ApproveAsync(call, payment, loan) : null;
         var isAlone = approved == Approved.Alone;
         // Saying that money arrived, without its borrower, is for those who may move loans.
@@ -49,7 +53,7 @@ internal sealed record Confirmation(
         };
         // A refusal is thrown inside, so that a reference which was shared for this entry is given back.
         await call.Get<HandEntries>().EnterAsync(call, entry, async () => Code is null
-            ? (await ByProofAsync(call, today, isAlone, isCashReceipt)).OrThrow()
+            ? (await ByProofAsync(call, today, isAlone, isCashReceipt, account)).OrThrow()
             : (await ByCodeAsync(call, payment.Facts, loan, today, isAlone)).OrThrow());
         call.Get<PendingCodes>().Forget(Key.Value);
         if (payee is { SetUpBy.IsEmpty: false })
@@ -104,7 +108,8 @@ internal sealed record Confirmation(
         && !(await (await CashMovements.ReadAsync(call)).OfAsync(call.User))
             .Any(cash => cash.Held.Currency == amount.Currency && cash.Held >= amount);
 
-    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone, bool isCashReceipt)
+    private async Task<CommandReply> ByProofAsync(
+        Call call, DateOnly today, bool isAlone, bool isCashReceipt, int? account)
     {
         var confirm = new PaymentCommands.ConfirmByProof(
             call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
@@ -115,6 +120,7 @@ internal sealed record Confirmation(
             TransferTotal = TransferTotal,
             IsAlone = isAlone,
             IsCashReceipt = isCashReceipt,
+            BankAccount = account,
         });
     }
 }

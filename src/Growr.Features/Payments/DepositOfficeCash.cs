@@ -9,9 +9,11 @@ namespace Growr.Features.Payments;
 /// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
 /// <param name="ReusesReference">True if other money by bank rightly has this reference. It needs `valueDate`. The same
 /// amount on the same day is still refused.</param>
+/// <param name="BankAccount">The number of the bank account. It is needed if several are open.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record DepositOfficeCash(
-    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false) : Command<OfficeCash>
+    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false, int? BankAccount = null)
+    : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
@@ -26,6 +28,7 @@ internal sealed record DepositOfficeCash(
         foreach (var sum in collected.SumsIn(await call.Node.ListsAsync(call.OwnTenant)))
             if (sum.Amount.Currency == Amount.Currency)
                 got += sum.Direction.Signed(sum.Amount);
+        var account = await call.BankAccountAsync(BankAccount, isAtBank: true, call.FloatOf(null));
         Money? reusing = ReusesReference ? Amount : null;
         var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing, (today, needsApproval) =>
             new CashFloatCommands.DepositCash(
@@ -34,6 +37,7 @@ internal sealed record DepositOfficeCash(
                 ValueDate = ValueDate,
                 NeedsApproval = needsApproval,
                 SharesReference = ReusesReference,
+                BankAccount = account,
             });
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }

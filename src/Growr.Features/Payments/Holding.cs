@@ -27,7 +27,7 @@ internal static class Holding
     }
 
     private static Task HoldRestAsync(Call call, ProposeEntry entry, JointTransfer transfer) =>
-        transfer.RestFault(entry.Facts.Amount) is { } fault
+        (transfer.AccountFault(entry.Facts.BankAccount) ?? transfer.RestFault(entry.Facts.Amount)) is { } fault
             ? throw new RefusedError(fault)
             : call.EnterSlipAsync(entry.Facts.Reference,
                 entry with { SharesReference = true, Facts = entry.Facts with { IsOfTransfer = true } });

@@ -24,11 +24,13 @@ namespace Growr.Features.Payments;
 /// <param name="NeedsChecker">True for only payments that a second person must confirm, false for only the
 /// others.</param>
 /// <param name="ProjectKey">Only payments of this project's loans.</param>
+/// <param name="Branch">Only payments of the present loans of this branch.</param>
 [Named("payments"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadPayments), Costly]
 internal sealed record ListPayments(
     bool Waiting = false, DateOnly? FromOn = null, DateOnly? UntilOn = null, PaymentDirection? Direction = null,
     PaymentStatus? Status = null, PaymentRail? Rail = null, ActorId? CollectedBy = null, string? Search = null,
-    PaymentOrder? OrderBy = null, bool Descending = false, bool? NeedsChecker = null, ProjectKey? ProjectKey = null)
+    PaymentOrder? OrderBy = null, bool Descending = false, bool? NeedsChecker = null, ProjectKey? ProjectKey = null,
+    int? Branch = null)
     : ListQuery<SummedPage<PaymentView, PaymentTotals>>
 {
     protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
@@ -88,6 +90,7 @@ internal sealed record ListPayments(
         Project = ProjectKey,
         NeedsChecker = NeedsChecker,
         CollectedBy = CollectedBy,
+        Branch = call.ReadBranch(Branch),
         Agent = call.Scope == Scope.AssignedBorrowers ? OwnerKey.Of(call.Node, call.Tenant).AliasOf(call.User) : null,
     };
 }

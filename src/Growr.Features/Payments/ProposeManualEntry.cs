@@ -24,25 +24,35 @@ namespace Growr.Features.Payments;
 /// <param name="IsUnusual">Only for EXPENSE: true if the amount is meant, even if `expenseCheck` finds it unusual.
 /// Otherwise such an amount is refused.</param>
 /// <param name="MemberId">Only for HELD: ID of the member whose money it is.</param>
+/// <param name="BankAccount">If `account` is BANK: the number of that bank account. It is needed if several are open.
+/// </param>
+/// <param name="ToBankAccount">The same if `to` is BANK.</param>
+/// <param name="Branch">The branch in whose accounts it is; by default that of `holderId`, or else the head office.
+/// </param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record ProposeManualEntry(
     CashEntryKind Kind, PaymentRail Account, Money Amount, string Reference, DateOnly ValueDate, PaymentRail? To = null,
     ActorId? HolderId = null, HeldFor? HeldFor = null, string? HeldKey = null, bool ReusesReference = false,
-    bool IsUnusual = false, ActorId? MemberId = null)
+    bool IsUnusual = false, ActorId? MemberId = null, int? BankAccount = null, int? ToBankAccount = null,
+    int? Branch = null)
     : Command<CashEntry>
 {
     protected override async Task<CashEntry> RunAsync(Call call)
     {
+        var box = call.FloatOf(HolderId);
         var facts = new CashFacts(Kind, Account, To, Amount, Input.Words(Reference), ValueDate)
         {
             HeldFor = HeldFor,
             HeldKey = HeldKey,
             MemberId = MemberId,
+            BankAccount = await call.BankAccountAsync(BankAccount, Account == PaymentRail.Bank, box),
+            ToBankAccount = await call.BankAccountAsync(ToBankAccount, To == PaymentRail.Bank, box, "toBankAccount"),
+            Branch = call.ReadBranch(Branch) ?? await call.BranchOfAsync(HolderId),
         };
         if (ReusesReference && Kind is not (CashEntryKind.Transfer or CashEntryKind.Held))
             throw RefusedError.Invalid("reusesReference", "Leave this out: it is only for transfers and held money.");
         var propose = new CashFloatCommands.ProposeEntry(
-            call.FloatOf(HolderId), call.Command, call.User, call.NewId("manual entry"), facts, await call.TodayAsync())
+            box, call.Command, call.User, call.NewId("manual entry"), facts, await call.TodayAsync())
         {
             Collected = HolderId is { } holder ? await CollectedAsync(call, holder) : null,
         };
@@ -52,7 +62,7 @@ internal sealed record ProposeManualEntry(
         if (!await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             await Shortages.RequireHeldAsync(call, facts, HolderId);
         if (Kind == CashEntryKind.Expense && !IsUnusual
-            && await new CheckExpense(Account, Amount).FindAsync(call) is { Compared: var held }
+            && await CheckExpense.Of(facts).FindAsync(call) is { Compared: var held }
             && !await call.Node.Entities.HasDone(propose.EntityId, call.Command))
             throw RefusedError.Invalid(
                 "amount", $"This account has only {held}. Correct the amount, or state that it is meant.");

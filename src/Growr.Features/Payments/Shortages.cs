@@ -1,3 +1,4 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Payments;
 
 namespace Growr.Features.Payments;
@@ -18,8 +19,8 @@ internal static class Shortages
                 + $"held the cash, or first enter how it came to the office.");
         foreach (var day in new[] { await call.TodayAsync(), facts.On }.Distinct())
         {
-            var held = box?.BalanceOn(day)
-                ?? await call.Get<IMoneyAccounts>().BalanceAsync(call, facts.Account, currency, day);
+            var held = box?.BalanceOn(day) ?? await call.Get<IMoneyAccounts>()
+                .BalanceAsync(call, LedgerAccount.Of(facts.Account, facts.BankAccount), currency, day);
             if (facts.Amount > held)
                 throw RefusedError.Invalid("amount", $"Only {held} was there on {day:yyyy-MM-dd}. Check the amount "
                     + $"and the day, or first enter how the money came.");
@@ -30,5 +31,5 @@ internal static class Shortages
 internal interface IMoneyAccounts
 {
     /// <summary>What an account held at the end of a day, by the value dates of all that counts now.</summary>
-    Task<Money> BalanceAsync(Call call, PaymentRail account, Currency currency, DateOnly day);
+    Task<Money> BalanceAsync(Call call, LedgerAccount account, Currency currency, DateOnly day);
 }

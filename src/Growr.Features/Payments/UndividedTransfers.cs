@@ -59,7 +59,7 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
     }
 
     /// <summary>Whether a repayment takes what a finished division has left, which is held for others.</summary>
-    public async Task<bool> NeedsApprovalAsync(Call call, HandEntry.Incoming money)
+    public async Task<bool> NeedsApprovalAsync(Call call, HandEntry.Incoming money, int? bankAccount)
     {
         if (money is { TransferTotal: null, Reuse: null })
             return false;
@@ -68,7 +68,7 @@ internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
             return false;
         // A part that does not fit is refused at once.
         if (money.TransferTotal is { } total && (total != transfer.Total || transfer.RestFault(money.Amount) is not null
-            || transfer.Parts.Any(part => part.LoanKey == money.For.LoanKey)))
+            || transfer.BankAccount != bankAccount || transfer.Parts.Any(part => part.LoanKey == money.For.LoanKey)))
             return false;
         var first = (await node.Payments.Find(call.Tenant, transfer.Parts[0].PaymentKey))!;
         return first.Facts.By != call.User || call.Now - first.AddedAt > DivisionLength;

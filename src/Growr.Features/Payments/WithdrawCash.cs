@@ -11,18 +11,23 @@ namespace Growr.Features.Payments;
 /// amount on the same day is still refused.</param>
 /// <param name="IsUnusual">True if the amount is meant, even if `withdrawalCheck` finds it unusual. Otherwise such an
 /// amount waits for `confirmCashEntry`.</param>
+/// <param name="BankAccount">The number of the bank account. It is needed if several are open.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record WithdrawCash(
-    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false, bool IsUnusual = false)
+    Money Amount, string Reference, DateOnly? ValueDate = null, bool ReusesReference = false, bool IsUnusual = false,
+    int? BankAccount = null)
     : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
+        var account = await call.BankAccountAsync(BankAccount, isAtBank: true, call.FloatOf(null));
         Money? reusing = ReusesReference ? Amount : null;
         var isDoubted = !IsUnusual && await new CheckWithdrawal(Amount).FindAsync(call) is not null;
         var proposal = await call.EnterDatedAsync(reference, ValueDate, reusing,
-            (today, needsApproval) => EntryOn(call, today) with { NeedsApproval = needsApproval }, isDoubted);
+            (today, needsApproval) =>
+                EntryOn(call, today) with { NeedsApproval = needsApproval, BankAccount = account },
+            isDoubted);
         return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }
 
@@ -31,6 +36,7 @@ internal sealed record WithdrawCash(
     internal async Task RequirePossibleAsync(Call call)
     {
         var entry = EntryOn(call, await call.TodayAsync());
+        await call.BankAccountAsync(BankAccount, isAtBank: true, entry.EntityId);
         var office = new CashFloat(entry.EntityId, [.. await CashBook.OfAsync(call.Node, entry.EntityId)]);
         if (office.Decide(entry, EventMeta.OfStep(office.Id, 0, call.Now)) is Decision<ICashFloatEvent>.Refused refused)
             throw new RefusedError(refused.Refusal);

@@ -1,3 +1,5 @@
+using Growr.Actors.Tenancy;
+
 namespace Growr.Features.Registers;
 
 /// <summary>Finds people, and the rows that belong to them, in the index of one organization.</summary>
@@ -16,6 +18,11 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
     /// <summary>The rows of a query that belong to some people.</summary>
     public List<T> RowsOf<T>(ListTable<T> table, RowQuery query, IEnumerable<ActorId> people) where T : OwnedRow =>
         lists.Read(sql => owners.RowsOf(sql, table, [.. people], query));
+
+    /// <summary>The borrowers of a branch.</summary>
+    public IEnumerable<ActorId> MembersOf(int branch) => lists
+        .Rows(PersonRow.Table, new RowQuery().Where("type", "=", UserType.Borrower).Where("branch", "=", (long)branch))
+        .Where(row => !row.IsGone).Select(row => new ActorId(row.Id));
 
     public List<PersonEntry> WithContact(string contact) =>
         With(Term.OfContact(contact)).FindAll(person => person.Contact == contact);

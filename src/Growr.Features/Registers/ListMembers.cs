@@ -19,10 +19,12 @@ namespace Growr.Features.Registers;
 /// number. Or the whole ID number in a member's file.</param>
 /// <param name="OrderBy">What to sort by; by default CAME.</param>
 /// <param name="Descending">True to reverse the order.</param>
+/// <param name="Branch">Only the people of this branch.</param>
 [Named("members"), Needs(Act.ReadUsers), ForKeys(ApiRight.ReadPeople)]
 internal sealed record ListMembers(
     TenantId? OrganizationId = null, UserType? Type = null, UserStatus? Status = null, ActorId? AgentId = null,
-    string? Contact = null, string? Search = null, MemberOrder? OrderBy = null, bool Descending = false)
+    string? Contact = null, string? Search = null, MemberOrder? OrderBy = null, bool Descending = false,
+    int? Branch = null)
     : ListQuery<CountedPage<User>>
 {
     protected override async Task<CountedPage<User>> RunAsync(Call call)
@@ -42,7 +44,7 @@ internal sealed record ListMembers(
             throw RefusedError.Invalid(
                 "contact", "Investors are not listed. Name the one you look for, such as amina@example.com.");
         var contact = await ContactAsync(call, organization);
-        if (Search is not null || OrderBy is not null || Descending)
+        if (call.ReadBranch(Branch) is not null || Search is not null || OrderBy is not null || Descending)
             return await SearchAsync(call, organization, type, agent, contact);
         var first = this.Size();
         // The accounts find staff and single people by themselves, but would sort and count all borrowers.
@@ -57,7 +59,7 @@ internal sealed record ListMembers(
         Call call, TenantId organization, UserType? type, ActorId? agent)
     {
         var lists = (await call.Get<PeopleIndex>().OfAsync(organization)).Lists;
-        var count = PersonRow.Count(lists, type, Status, agent);
+        var count = PersonRow.Count(lists, type, Status, agent, Branch);
         var rows = lists.Rows(PersonRow.Table, QueryOf(type, agent) with
         {
             After = PlaceAfter() is var (at, id) ? (Place.Of(at.ToUnixTimeMilliseconds()), id) : null,
@@ -81,8 +83,9 @@ internal sealed record ListMembers(
             from one in people.Search(sought).UnionBy(owner is { } id ? people.WithId(id) : [], one => one.Row.Id)
             where (type is null || one.Row.Type == type) && (Status is null || one.Row.Status == Status)
                 && (agent is null || one.Row.Agent == agent) && (contact is null || one.Person.Contact == contact.Value)
+                && one.Row.Branch == (Branch ?? one.Row.Branch)
             select (one.Row, (PersonEntry?)one.Person)).ToList();
-        var count = found?.Count ?? PersonRow.Count(people.Lists, type, Status, agent);
+        var count = found?.Count ?? PersonRow.Count(people.Lists, type, Status, agent, Branch);
         var page = found is null ? listed.Read(people.Lists, count, people) : listed.Of(found);
         var users = await call.Get<People>().UsersAsync(organization, page.Edges.Select(edge => edge.Node.Id));
         return new(await this.ShownAsync(page, row => Task.FromResult(users.GetValueOrDefault(row.Id))), count);
@@ -90,7 +93,8 @@ internal sealed record ListMembers(
 
     private RowQuery QueryOf(UserType? type, ActorId? agent) =>
         new RowQuery { Order = OrderBy == MemberOrder.Name ? "name_rank" : "came_at", IsDown = Descending }
-            .Where("agent", "=", agent?.Value).Where("type", "=", type).Where("status", "=", Status);
+            .Where("agent", "=", agent?.Value).Where("type", "=", type).Where("status", "=", Status)
+            .Where("branch", "=", (long?)Branch);
 
     private async Task<Contact?> ContactAsync(Call call, TenantId organization)
     {

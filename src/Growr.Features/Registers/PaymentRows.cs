@@ -16,6 +16,7 @@ internal static class PaymentRows
             row["method"] is null ? null : row.Code<ConfirmationMethod>("method"), row.TextOrNull("proof"))
         {
             NeedsChecker = row["needsChecker"]!.GetValue<bool>(),
+            BankAccount = row["bankAccount"]?.GetValue<int>(),
         };
     }
 }

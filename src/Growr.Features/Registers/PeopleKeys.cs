@@ -31,7 +31,7 @@ internal sealed class PeopleKeys(byte[] dataKey)
         cipher.Encrypt(box.AsSpan(Block..Head), plain, box.AsSpan(Head), box.AsSpan(..Block),
             Encoding.UTF8.GetBytes(person.Id.Value));
         return new(person.Id.Value, person.Type, person.Status, person.AgentId,
-            person.Place.CreatedAt.ToUnixTimeMilliseconds(), rank, box);
+            person.Place.CreatedAt.ToUnixTimeMilliseconds(), rank, box, person.Branch);
     }
 
     public IEnumerable<PersonEntry> Open(params IEnumerable<PersonRow> rows)
@@ -47,6 +47,7 @@ internal sealed class PeopleKeys(byte[] dataKey)
                 new(DateTimeOffset.FromUnixTimeMilliseconds(row.CameAt), row.Id))
             {
                 Number = texts[2],
+                Branch = row.Branch,
             };
         }
     }

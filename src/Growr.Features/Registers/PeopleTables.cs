@@ -9,7 +9,7 @@ namespace Growr.Features.Registers;
 internal sealed class PeopleTables(CheckpointTables database, TenantId tenant, PeopleKeys keys, OwnerKey owners)
 {
     public const string Terms = "checkpoint_people_terms";
-    private const string Marks = "checkpoint_people_marks";
+    private const string Marks = "checkpoint_people_rounds";
 
     // Raise the number when the same people would give other rows or terms.
     private readonly string _form = $"3/{keys.Name}";
@@ -24,7 +24,9 @@ internal sealed class PeopleTables(CheckpointTables database, TenantId tenant, P
     public static void Make(CheckpointTables database)
     {
         Tables.Make(database);
-        database.Make(Marks, $"CREATE TABLE {Marks} (tenant TEXT PRIMARY KEY, form TEXT, round BIGINT, token TEXT)");
+        database.Make(Marks, $"CREATE TABLE {Marks} (tenant TEXT PRIMARY KEY, form TEXT, round BIGINT, token TEXT)",
+            // Earlier releases had these, with fewer columns.
+            $"DROP TABLE IF EXISTS {PersonRow.Table.Name}", "DROP TABLE IF EXISTS checkpoint_people_marks");
         PersonRow.Table.Make(database, Marks);
         database.Make(Terms, $"""
             CREATE TABLE {Terms} (tenant {ListSql.TextIn(database)}, entry BYTEA, PRIMARY KEY (tenant, entry))

@@ -34,7 +34,10 @@ internal sealed record PersonEntry(
         {
             Number = user.Membership?.Number is { } number ? Reference.Canonical(number) : null,
             ShownNumber = ShortNumber.Of(user),
+            Branch = user.Branch,
         };
+
+    public int Branch { get; init; }
 
     /// <summary>The name as searches compare it.</summary>
     public string Sought { get; } = SearchText.Folded(Name);

@@ -11,16 +11,17 @@ namespace Growr.Features.Reports;
 /// <param name="ProjectKey">Only this project.</param>
 /// <param name="DueUntil">The last day that `due` counts; by default today.</param>
 /// <param name="CollectedOn">The day that `collected` counts; by default today.</param>
+/// <param name="Branch">Only the present loans of this branch. For admins.</param>
 [Named("lendingFigures"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
 internal sealed record GetLendingFigures(
-    ProjectKey? ProjectKey = null, DateOnly? DueUntil = null, DateOnly? CollectedOn = null)
+    ProjectKey? ProjectKey = null, DateOnly? DueUntil = null, DateOnly? CollectedOn = null, int? Branch = null)
     : Query<IReadOnlyList<LendingFigures>>
 {
     protected override async Task<IReadOnlyList<LendingFigures>> RunAsync(Call call)
     {
-        var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey), await call.TodayAsync());
+        var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey, Branch), await call.TodayAsync());
         var seesFunds = call.Scope == Scope.OwnOrganization && call.Caller.Key?.RefusalOf(ApiRight.ReadFunding) is null;
-        var free = seesFunds ? await FreeAsync(call) : null;
+        var free = seesFunds && Branch is null ? await FreeAsync(call) : null;
         var (dueUntil, collectedOn, isAdmin) = (DueUntil ?? today, CollectedOn ?? today, call.May(Act.MoveLoans));
         return
         [

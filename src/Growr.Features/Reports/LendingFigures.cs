@@ -37,7 +37,7 @@ internal sealed record LendingFigures
     public required Money Collected { get; init; }
 
     /// <summary>
-    /// Capital that is neither lent nor reserved; null for agents, and for keys without READ_FUNDING.
+    /// Capital that is neither lent nor reserved; null for agents, for a branch, and for keys without READ_FUNDING.
     /// </summary>
     public Money? FreeToLend { get; init; }
 

@@ -9,8 +9,10 @@ namespace Growr.Features.Reports;
 /// <param name="From">Any day of the first month.</param>
 /// <param name="Until">Any day of the last month; at most 120 months in all.</param>
 /// <param name="ProjectKey">Only this project.</param>
+/// <param name="Branch">Only the present loans of this branch. For admins.</param>
 [Named("collectionsByMonth"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
-internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, ProjectKey? ProjectKey = null)
+internal sealed record ListCollectionsByMonth(
+    DateOnly From, DateOnly Until, ProjectKey? ProjectKey = null, int? Branch = null)
     : Query<IReadOnlyList<MonthlyCollection>>
 {
     protected override async Task<IReadOnlyList<MonthlyCollection>> RunAsync(Call call)
@@ -19,7 +21,7 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
         if (months is < 1 or > MonthsMax)
             throw RefusedError.Invalid("until", $"Give a period of 1 to {MonthsMax} months that does not end before "
                 + $"it begins.");
-        var portfolio = await ReportedLoans.ReadAsync(call, ProjectKey);
+        var portfolio = await ReportedLoans.ReadAsync(call, ProjectKey, Branch);
         var first = From.AddDays(1 - From.Day);
         var (due, paid) = (ByMonth(SumKind.DueInMonth), ByMonth(SumKind.PaidInMonth));
         return

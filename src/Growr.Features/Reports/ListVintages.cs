@@ -8,12 +8,13 @@ namespace Growr.Features.Reports;
 /// whole organization, for agents of the borrowers they visit.
 /// </summary>
 /// <param name="ProjectKey">Only this project.</param>
+/// <param name="Branch">Only the present loans of this branch. For admins.</param>
 [Named("vintages"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadAccounts), Costly]
-internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<Page<Vintage>>
+internal sealed record ListVintages(ProjectKey? ProjectKey = null, int? Branch = null) : ListQuery<Page<Vintage>>
 {
     protected override async Task<Page<Vintage>> RunAsync(Call call)
     {
-        var reported = await ReportedLoans.ReadAsync(call, ProjectKey);
+        var reported = await ReportedLoans.ReadAsync(call, ProjectKey, Branch);
         var waived = reported.Sums(SumKind.Waived, null, null, isBySlot: true)
             .ToDictionary(sum => (sum.Currency, DateOnly.FromDayNumber(sum.Key.Slot)), sum => sum[0]);
         return this.PageOf(

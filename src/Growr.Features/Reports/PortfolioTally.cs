@@ -19,7 +19,7 @@ internal sealed class PortfolioTally(Currency currency)
     public void Add(PastLoan loan, BookingCalendar calendar)
     {
         var entry = LoanEntry.Of(loan.State, loan.On)!;
-        foreach (var share in entry.Shares())
+        foreach (var share in entry.Shares().Where(share => share.Key.Scope is ""))
             if (share.Key.Kind is SumKind.All or SumKind.DueInMonth or SumKind.PaidInMonth or SumKind.Waived)
                 Add(RowSum.Of(share with { Key = share.Key with { Part = "" } }), 1);
         Add(PortfolioRisk.Of(currency, entry.Exposures().Select(ExposureSums.Read), loan.On), 1);

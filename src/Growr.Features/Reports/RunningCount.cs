@@ -24,6 +24,9 @@ internal sealed class RunningCount(DateOnly from)
     /// <summary>True to count ended loans like all others, as the figures of a closing are.</summary>
     public bool IsFull { get; init; }
 
+    /// <summary>Which branch a full count is about.</summary>
+    public LedgerView View { get; init; }
+
     /// <summary>Goes on from the checkpoint of this period or an earlier one; null without a checkpoint.</summary>
     public static RunningCount? Resume(MonthCheckpoints checkpoints, TenantId tenant, DateOnly from) =>
         checkpoints.Find(tenant, from) is { } stored && stored.ReadSums(typeof(Sums)) is Sums sums
@@ -101,8 +104,10 @@ internal sealed class RunningCount(DateOnly from)
         var own = new PeriodSums(from);
         var portfolio = PortfolioOf(own, loans.Calendar, capital);
         foreach (var posting in portfolio.Of(loan, loans.WaysOf(loan.State.Key)))
-            own.Balance.Add(posting, portfolio.RetainedUntil);
-        own.Tally(loan, loans.Calendar);
+            if (View.Shows(posting.Branch))
+                own.Balance.Add(posting, portfolio.RetainedUntil);
+        if (View.Shows(loan.State.Branch))
+            own.Tally(loan, loans.Calendar);
         foreach (var back in OtherPostings.TakenBackIn(loan))
             own.TakenBack[back] = 1;
         return own;
@@ -133,7 +138,7 @@ internal sealed class RunningCount(DateOnly from)
         _ended!.AddTo(portfolio, ledger.Others);
         _ended.AddTo(all.Balance, view: default, portfolio.RetainedUntil);
         foreach (var (posting, _) in ledger.AfterLoans(portfolio))
-            if (posting.On <= Until)
+            if (posting.On <= Until && View.Shows(posting.Branch))
                 all.Balance.Add(posting, portfolio.RetainedUntil);
         var (until, table, balances) = (Until, calendar.TableOn(Until), all.Balance.Accounts());
         var accounts = balances.ToLookup(account => account.Opening.Currency);

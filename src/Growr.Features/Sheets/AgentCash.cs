@@ -32,7 +32,7 @@ internal sealed record AgentCash(ActorId AgentId, Money Held, Money Unbooked, Im
                 [
                     .. from entry in await CashBook.OfAsync(call.Node, call.FloatOf(person))
                        where entry.IsUnseen() && entry.At >= since
-                       select new CashDeposit(entry.Key, entry.Facts.Amount, entry.Facts.Reference, entry.Facts.On),
+                       select entry.Slip(),
                 ]));
         }
         return all;

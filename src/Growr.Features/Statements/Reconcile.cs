@@ -18,11 +18,13 @@ namespace Growr.Features.Statements;
 /// the movements of that account.</param>
 /// <param name="Columns">What columns of this table contain, each by its exact heading or its letter. This overrules
 /// the usual headings and saved layouts.</param>
+/// <param name="BankAccount">The number of the bank account that the statement is of. With BANK, it is needed if
+/// several are open.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.ReadAccounts), Costly]
 internal sealed record Reconcile(
     string Statement, StatementFormat? Format = null, DateOrder? DateOrder = null,
     DecimalSeparator? DecimalSeparator = null, Currency? Currency = null, PaymentRail? Account = null,
-    IReadOnlyList<LayoutColumn>? Columns = null)
+    IReadOnlyList<LayoutColumn>? Columns = null, int? BankAccount = null)
     : Query<Reconciliation>
 {
     protected override Task<Reconciliation> RunAsync(Call call)
@@ -37,6 +39,7 @@ internal sealed record Reconcile(
             Renamed = StatementWishes.RenamedBy(Columns),
             Currency = Currency,
             Account = Account,
+            BankAccount = BankAccount,
             ExpectsBounces = true,
             EntriesMax = EntriesMax,
         };

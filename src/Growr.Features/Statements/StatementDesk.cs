@@ -35,6 +35,7 @@ internal sealed class StatementDesk(GrowrNode node)
         if (!node.Has(caller.Tenant))
             throw RefusedError.NotFound("No such organization.");
         var organization = node.Organizations.First(one => one.Id == caller.Tenant);
+        var bankAccount = organization.ReadBankAccount(wishes.BankAccount, wishes.Account == PaymentRail.Bank);
         var hints = new StatementHints(
             wishes.Currency ?? organization.Currency,
             (await node.Dates.DaysOfAsync(organization))(node.Settings.Clock.GetUtcNow())
@@ -51,21 +52,23 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             var statement = await read(hints);
             if (wishes.Account is { } named)
-                statement = statement.WithMadeReferences(named);
+                statement = statement.WithMadeReferences(named, bankAccount);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
             var cash = await CashBook.AllAsync(node, caller.Tenant);
             var transfers = await node.Get<UndividedTransfers>().IncomingAsync(caller.Tenant, cash);
             var booked = await BookedAsync(caller.Tenant, statement, cash, transfers);
             var bounces = wishes.ExpectsBounces ? await BouncesAsync(organization, transfers) : [];
             booked = [.. booked, .. Bounce.MovementsOf(bounces, booked, statement)];
-            var found = Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account);
+            var found = Reconciliation.Of(
+                statement with { Skipped = [.. skipped] }, booked, wishes.Account, bankAccount);
             var mayConfirm = caller.Key is null && !Rights.OnlyReads(caller.Role, Act.MoveLoans);
             if (organization.AgentCashMax is not null && mayConfirm)
                 await ConfirmDepositsAsync(caller, found);
             return found with
             {
                 Balances = wishes.Account is { } account && !statement.Balances.IsEmpty
-                    ? await BalancesAsync(organization, LedgerAccount.Of(account), statement.Balances, stop)
+                    ? await BalancesAsync(
+                        organization, LedgerAccount.Of(account, bankAccount), statement.Balances, stop)
                     : [],
             };
         }
@@ -195,6 +198,7 @@ internal sealed class StatementDesk(GrowrNode node)
             change.Amount.IsPositive, entry.Facts.Amount, entry.Facts.On, entry.Facts.Reference)
         {
             Account = change.Account,
+            BankAccount = entry.Facts.BankAccountOf(change.Amount),
         };
 
     private static MovementKind KindOf(CashFacts facts) =>
@@ -206,12 +210,14 @@ internal sealed class StatementDesk(GrowrNode node)
         MovementKind.Held, transfer.Parts[0].PaymentKey.Value, IsIncoming: true, rest, transfer.On, transfer.Proof)
     {
         Account = transfer.Rail,
+        BankAccount = transfer.BankAccount,
     };
 
     private static BookedMovement Of(PaymentEntry one) => new(
         MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On, one.Proof)
     {
         Account = one.Rail,
+        BankAccount = one.BankAccount,
         IsPending = one.Status == PaymentStatus.Pending,
     };
 
@@ -226,6 +232,7 @@ internal sealed class StatementDesk(GrowrNode node)
         )
         {
             Account = Enum.TryParse(Text(row, "fundingNetwork"), ignoreCase: true, out PaymentRail rail) ? rail : null,
+            BankAccount = row["bankAccount"]?.GetValue<int>(),
             Project = new(Text(row, "projectKey")!),
         };
 

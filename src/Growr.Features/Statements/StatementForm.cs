@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Statements;
 
@@ -23,6 +24,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
                     : null,
                 Renamed = ColumnsIn(fields),
                 Account = fields("account") is { } account ? Code<PaymentRail>("account", account) : null,
+                BankAccount = NumberIn(fields, "bankAccount"),
                 ExpectsBounces = true,
                 Currency = fields("currency") is { } currency ? StatementWishes.CurrencyOf(currency) : null,
             },
@@ -33,6 +35,11 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
                 .Select(one => Code<ReconciledAs>("outcome", one))
                 .ToHashSet()
         );
+
+    /// <summary>The number of a bank account or a branch; null if the field is missing.</summary>
+    internal static int? NumberIn(Func<string, string?> fields, string name) => fields(name) is not { } text ? null
+        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
+        : throw new RefusedError(NamedList.Unknown(name) with { Code = Codes.Validation });
 
     private static int Number(Func<string, string?> fields, string name, int usual, int least) =>
         fields(name) is not { } text ? usual

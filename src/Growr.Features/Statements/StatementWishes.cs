@@ -16,7 +16,10 @@ internal sealed record StatementWishes
     public Currency? Currency { get; init; }
 
     /// <summary>The account that the statement is of. Without it, no balance is compared.</summary>
-    public PaymentRail? Account { get; init; }
+    public PaymentRail? Account { get => field ?? (BankAccount is null ? null : PaymentRail.Bank); init; }
+
+    /// <summary>The number of the bank account that the statement is of, as the client has given it.</summary>
+    public int? BankAccount { get; init; }
 
     /// <summary>
     /// True if money that has bounced is looked for on both of its days. The check after a restore must not take a

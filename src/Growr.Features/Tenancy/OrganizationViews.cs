@@ -51,6 +51,16 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
     /// <summary>Whether it keeps members' files, and what it retains after an erasure; null if never set.</summary>
     public FileRules? FileRules { get; init; }
 
+    /// <summary>Its bank accounts, by their numbers in the ledger. Empty while its only one, 1020, has no name.
+    /// </summary>
+    public ImmutableArray<NamedItem> BankAccounts { get; init; } = [];
+
+    /// <summary>Its branches, the head office first. Empty if it has none.</summary>
+    public ImmutableArray<NamedItem> Branches { get; init; } = [];
+
+    /// <summary>The purposes that applications can name.</summary>
+    public ImmutableArray<NamedItem> Purposes { get; init; } = [];
+
     /// <summary>Null unless its status is MOVED.</summary>
     public OrganizationMove? Move { get; init; }
 
@@ -83,6 +93,9 @@ internal record OrganizationView(TenantId Id, string Name, string LegalName, Org
             MayChooseSole = one.MayChooseSole,
             HasCommittee = one.Committee is not null,
             FileRules = one.FileRules,
+            BankAccounts = one.BankAccounts ?? [],
+            Branches = one.Branches ?? [],
+            Purposes = one.Purposes ?? [],
             Move = one.Move,
             HasMoved = one.MovedAt is not null,
             IsFund = one.IsFund,

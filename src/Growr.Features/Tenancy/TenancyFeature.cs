@@ -6,5 +6,5 @@ namespace Growr.Features.Tenancy;
 internal sealed class TenancyFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node.Service<FoundingTurn>().Service<OrganizationExporter>()
-        .Add(HolidayProposal.Kind).Add(CommitteeProposal.Kind);
+        .Add(HolidayProposal.Kind).Add(CommitteeProposal.Kind).Add(BankAccountProposal.Kind).Job<Branches>();
 }

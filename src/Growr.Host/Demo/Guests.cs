@@ -2,6 +2,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Investing;
+using Growr.Features.Tenancy;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
@@ -26,6 +27,8 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         var members = await Members.JoinAsync(stage, staff, regular: "Halima Njeri");
         await stage.ChangeAsync(new() { PublicProfile = DemoProfiles.Ahero });
         await DemoProfiles.PublishLogoAsync(stage);
+        foreach (var branch in (string[])["Ahero", "Awasi"])
+            await stage.DoAsync(stage.Admin, new SaveBranch(branch));
         var investor = await staff.JoinAsync("Lakeside Fund", UserType.Investor);
         await PlayYearAsync(members, new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session));
         List<User> people =

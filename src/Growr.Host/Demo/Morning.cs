@@ -15,7 +15,8 @@ namespace Growr.Host.Demo;
 /// <summary>
 /// Brings the demo to a morning on which each visitor has something to do: one borrower's payment is due, another can
 /// apply, the agent has cash to bank and a group's sheet to fill in, and applications, a call and a waiver wait for the
-/// office. A guaranteed loan lacks one vote of the credit committee, and the past months are closed.
+/// office. A guaranteed loan lacks one vote of the credit committee, and the past months are closed. One
+/// employer deducts the instalments of its staff.
 /// </summary>
 internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, Members members, int monthsToClose)
 {
@@ -38,6 +39,8 @@ internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, M
             await stage.DoAsync(stage.Admin, new ConfirmMonthClosing(closing.Id));
         }
         await OpenSheetAsync();
+        var employees = routine.DueFirst.Select(loan => loan.Borrower.User).TakeLast(8);
+        await stage.DoAsync(stage.Admin, new SaveGroup(new("Valley rice mill", stage.Agent.User, [.. employees])));
     }
 
     private async Task CallCommitteeAsync(Caller treasurer)

@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Features.Core;
+using Growr.Features.Tenancy;
 
 namespace Growr.Host.Demo;
 
@@ -34,6 +35,9 @@ internal sealed class Routine(Stage stage, SeedProject seeds, Caller regular, in
 
     /// <summary>On the day of a meeting.</summary>
     public List<Borrowed> DueToday => _running[stage.Today.Day];
+
+    /// <summary>The loans of the first meeting of each month.</summary>
+    public List<Borrowed> DueFirst => _running[regularsDay - Week];
 
     /// <summary>The loan of the borrower who stayed away last.</summary>
     public Borrowed? Late { get; private set; }
@@ -83,6 +87,10 @@ internal sealed class Routine(Stage stage, SeedProject seeds, Caller regular, in
 
     private async Task PayOutAsync(Borrowed loan)
     {
+        // The last meeting of each month is that of the second branch.
+        if (stage.Today.Day == regularsDay + (2 * Week)
+            && stage.Node.FindOrganization(stage.Tenant)!.Branches is [_, var second])
+            await stage.DoAsync(stage.Admin, new AssignBranch([loan.Borrower.User], second.Number));
         await _visits.PayOutAsync(loan);
         DueToday.Add(loan);
     }

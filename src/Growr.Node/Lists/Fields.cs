@@ -14,6 +14,8 @@ public sealed class Fields(IDataRecord row)
 
     public long Number() => row.GetInt64(_next++);
 
+    public int? PositiveOrNull() => Number() is > 0 and var number ? (int)number : null;
+
     public bool Flag() => Number() != 0;
 
     public byte[] Bytes() => (byte[])row.GetValue(_next++);

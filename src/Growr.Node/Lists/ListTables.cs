@@ -112,11 +112,21 @@ public sealed class ListTables(CheckpointTables database, TenantId tenant, Owner
         var loans = _taken.Values.OfType<LoanEntry>().ToList();
         var payments = _taken.Values.OfType<PaymentEntry>().ToList();
         var known = Tables.LoansOf(sql, loans.Select(one => one.Key).Concat(payments.Select(one => one.LoanKey)));
+        var moved = loans.Where(loan => loan.Branch != (known.GetValueOrDefault(loan.Key)?.Branch ?? 0))
+            .ToDictionary(loan => loan.Key.Value, loan => loan.Branch);
+        if (moved.Count > 0)
+            Tables.Payments.Change(sql, Tables.Payments.Rows(sql, new RowQuery().Among("loan", moved.Keys)),
+                row => row with { Branch = moved[row.LoanKey.Value] });
         var paid = Tables.Payments.Find(sql, payments.Select(payment => payment.Id));
         Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Key), loan)));
-        Tables.Payments.Write(sql, payments.Select(payment => (
-            paid.GetValueOrDefault(payment.Id),
-            payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
+        Tables.Payments.Write(sql,
+            from payment in payments
+            let loan = known.GetValueOrDefault(payment.LoanKey)
+            select (paid.GetValueOrDefault(payment.Id), payment with
+            {
+                Owner = loan?.Owner ?? RowOwner.Nobody,
+                Branch = moved.GetValueOrDefault(payment.LoanKey.Value, loan?.Branch ?? 0),
+            }));
         Tables.Declined.Write(sql, _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
         StoredViews.Write(sql, _views.Values);
         owners.Forget(sql, _erased);

@@ -31,6 +31,10 @@ public sealed record LoanEntry(
 
     public LoanWaits Waits { get; init; }
 
+    public int Branch { get; init; }
+
+    public int? Purpose { get; init; }
+
     public long Version { get; init; }
 
     /// <summary>The first day on which these figures can be outdated without an event.</summary>
@@ -68,6 +72,8 @@ public sealed record LoanEntry(
             WrittenOffPrincipal = loan.WrittenOffPrincipal,
             StartDate = loan.StartDate,
             Ref = loan.LoanRef,
+            Branch = loan.Branch,
+            Purpose = loan.Purpose,
             IsMarkedLate = state.DaysPastDue > 30,
             Position = LoanPosition.Of(loan),
             Waits = WaitsOf(loan) | (GuaranteeViews.NeedsOffice(state) ? LoanWaits.Guarantor : 0)
@@ -98,9 +104,10 @@ public sealed record LoanEntry(
             shares.Add(By(SumKind.ByDay, due.DayNumber));
         if (DaysPastDue > 0)
             shares.Add(By(SumKind.ByDaysLate, DaysPastDue));
-        return CapitalShares().Concat(shares).Concat(Owner.Agent is { } agent
-            ? shares.Select(share => share with { Key = share.Key with { Scope = agent.Value } })
-            : []);
+        return CapitalShares().Concat(shares).Concat(In(BranchScope.Stored(Branch))).Concat(In(Owner.Agent?.Value));
+
+        IEnumerable<Share> In(string? scope) =>
+            scope is null ? [] : shares.Select(share => share with { Key = share.Key with { Scope = scope } });
 
         Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
     }

@@ -29,13 +29,18 @@ public sealed record LoanFilter
     /// <summary>Only those of an agent's borrowers, by the agent's alias. The rows must be linked.</summary>
     public ActorId? Agent { get; init; }
 
+    public int? Branch { get; init; }
+
+    /// <summary>Whose stored sums it asks for. None are kept for an agent within a branch.</summary>
+    public string? Scope => Agent?.Value ?? BranchScope.Of(Branch);
+
     public RowQuery Query(LoanOrder? order = null)
     {
         var query = new RowQuery { Order = ColumnOf(order) }
             .Where("wakes_on", "<=", WakesBy).Where("agent", "=", Agent?.Value)
             .Where("days_late", ">", LateByMoreThan is >= 0 and int days ? Place.Of(days) : null)
             .Where("due_on", "<=", DueUntil).Where("status", "=", Status).Where("project", "=", Project?.Value)
-            .Where("is_imported", "=", IsImported)
+            .Where("is_imported", "=", IsImported).Where("branch", "=", (long?)Branch)
             .Where($"CASE WHEN {(IsAtRisk ? AtRisk : Running)} THEN 1 END", "=", IsRunning || IsAtRisk ? 1L : null);
         return Project is { } key && order == LoanOrder.Key ? query.Below(BookKeys.Loan(key, "")) : query;
     }
@@ -43,7 +48,7 @@ public sealed record LoanFilter
     /// <summary>The sums of these loans. The rows are read only where no stored sums tell them apart.</summary>
     public IEnumerable<LoanSum> SumsIn(ListReader lists)
     {
-        if (IsImported is not null || WakesBy is not null || (!IsStep && DueUntil is not null))
+        if (IsImported is not null || WakesBy is not null || HasTwoScopes || (!IsStep && DueUntil is not null))
             return lists.Loans(this, LoanOrder.DaysPastDue).Select(LoanSum.Of);
         var kind = !IsStep ? SumKind.ByDaysLate : DueUntil is null ? SumKind.All : SumKind.ByDay;
         return Stored(lists, kind).Select(sum => new LoanSum(sum)).Where(Fits);
@@ -55,7 +60,7 @@ public sealed record LoanFilter
     /// </summary>
     public IEnumerable<RowSum>? DuesIn(ListReader lists) => this switch
     {
-        not { IsImported: null, WakesBy: null, IsStep: true } => null,
+        not { IsImported: null, WakesBy: null, IsStep: true, HasTwoScopes: false } => null,
         { DueUntil: null } => Stored(lists, SumKind.Overdue).Where(sum => Fits(new(sum))),
         { Status: null, LateByMoreThan: null, IsAtRisk: false } => Stored(lists, SumKind.Unpaid),
         _ => null,
@@ -69,12 +74,14 @@ public sealed record LoanFilter
             : share.Key.Kind == SumKind.Overdue
         select RowSum.Of(share);
 
+    private bool HasTwoScopes => Agent is not null && Branch is not null;
+
     private int Late => Math.Max(LateByMoreThan ?? -1, -1);
 
     private bool IsStep => Late < 0 || LoanSum.LateSteps.Contains(Late);
 
     private List<RowSum> Stored(ListReader lists, SumKind kind) =>
-        lists.Sums(Tables.Loans, new(kind, Agent?.Value, Project?.Value, IsStep ? 0 : Late + 1L, DueUntil?.DayNumber));
+        lists.Sums(Tables.Loans, new(kind, Scope, Project?.Value, IsStep ? 0 : Late + 1L, DueUntil?.DayNumber));
 
     private bool Fits(LoanSum sum) => (Status ?? sum.Status) == sum.Status
         && (!IsStep || sum.Lateness.Days > Late)

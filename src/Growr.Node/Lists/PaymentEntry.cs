@@ -17,6 +17,12 @@ public sealed record PaymentEntry(
 
     public long Version { get; init; }
 
+    /// <inheritdoc cref="PaymentFacts.BankAccount"/>
+    public int? BankAccount { get; init; }
+
+    /// <summary>That of its loan.</summary>
+    public int Branch { get; init; }
+
     /// <summary>The reference as searches compare it.</summary>
     public string? Sought => Proof is null ? null : Reference.Canonical(Proof);
 
@@ -39,13 +45,14 @@ public sealed record PaymentEntry(
         {
             NeedsChecker = facts.NeedsChecker,
             Version = view.Version,
+            BankAccount = facts.BankAccount,
         };
 
     public override IEnumerable<Share> Shares()
     {
         var all = PaymentSum.ShareOf(this);
         var ofDay = all with { Key = all.Key with { Kind = SumKind.ByDay, Slot = On.DayNumber } };
-        string?[] scopes = [Owner.Agent?.Value, ScopeOf(By)];
+        string?[] scopes = [Owner.Agent?.Value, ScopeOf(By), BranchScope.Stored(Branch)];
         return [.. all.AlsoFor(scopes), .. ofDay.AlsoFor(scopes), .. Cash()];
     }
 

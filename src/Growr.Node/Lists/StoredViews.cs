@@ -13,7 +13,7 @@ internal sealed record StoredView(string Id, DateOnly? EndsOn, byte[] Bytes);
 /// <summary>Keeps whole loans beside their rows, so that a page of a list replays none.</summary>
 internal static class StoredViews
 {
-    private const string Table = "checkpoint_loan_views";
+    private const string Table = "checkpoint_views";
     private static readonly ListIndex ById = new("id");
 
     /// <summary>Not for a loan that is only an application.</summary>
@@ -49,7 +49,7 @@ internal static class StoredViews
             $"CREATE TABLE {Table} (tenant {text}, id {text}, ends_on {text}, bytes BYTEA NOT NULL)",
             $"CREATE UNIQUE INDEX {ById.NameIn(Table)} ON {Table} (tenant, id)", $"DELETE FROM {Tables.Marks}",
             "DROP TABLE IF EXISTS checkpoint_loans", "DROP TABLE IF EXISTS checkpoint_payments",
-            "DROP TABLE IF EXISTS checkpoint_declined");
+            "DROP TABLE IF EXISTS checkpoint_declined", "DROP TABLE IF EXISTS checkpoint_loan_views");
     }
 
     private static DateOnly? EndOf(Loan state, DateOnly today)

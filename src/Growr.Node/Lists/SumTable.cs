@@ -17,19 +17,25 @@ public sealed class SumTable(string name)
 
     private static readonly string Added = Each(figure => $"CAST(SUM({figure}) AS BIGINT)");
 
+    private static readonly string Left = Each(figure => $"CAST({WholeLessScopes(figure)} AS BIGINT)");
+
     public List<RowSum> Read(ListSql sql, SumQuery query)
     {
         var (slot, part) = (query.IsBySlot ? "slot" : "0", query.IsByPart ? "part" : "''");
+        var isRest = query.Scope == BranchScope.HeadOffice;
         return sql.Rows(
             $"""
-            SELECT {slot}, {part}, currency, traits, {Added} FROM {name}
-            WHERE tenant = @p1 AND scope = @p2 AND kind = @p3 AND slot BETWEEN @p4 AND @p5 AND @p6 IN ('', part)
+            SELECT {slot}, {part}, currency, traits, {(isRest ? Left : Added)} FROM {name}
+            WHERE tenant = @p1 AND scope {(isRest ? $"IN (@p2, {BranchScope.Others})" : "= @p2")}
+                AND kind = @p3 AND slot BETWEEN @p4 AND @p5 AND @p6 IN ('', part)
             GROUP BY currency, traits{(query.IsBySlot ? ", slot" : "")}{(query.IsByPart ? ", part" : "")}
+            {(isRest ? $"HAVING {WholeLessScopes("n")} <> 0" : "")}
             """,
             row => new RowSum(
                 new(query.Kind, (int)row.Number(), row.Text(), row.Text(), row.Number()), (int)row.Number(),
                 [.. Enumerable.Range(0, AmountsMax).Select(_ => ((Int128)row.Number() << 32) + row.Number())]),
-            query.Scope ?? "", (long)query.Kind, query.From ?? 0, query.Until ?? int.MaxValue, query.Part ?? "");
+            isRest ? "" : query.Scope ?? "", (long)query.Kind, query.From ?? 0, query.Until ?? int.MaxValue,
+            query.Part ?? "");
     }
 
     /// <summary>The projects that have rows, with their currencies.</summary>
@@ -90,6 +96,8 @@ public sealed class SumTable(string name)
 
     private static object[] ValuesOf(SumKey key) =>
         [key.Scope, (long)key.Kind, (long)key.Slot, key.Part, key.Currency, key.Traits];
+
+    private static string WholeLessScopes(string figure) => $"SUM(CASE scope WHEN '' THEN {figure} ELSE -{figure} END)";
 
     private static string Each(Func<string, string> text) => string.Join(", ", Figures.Select(text));
 }

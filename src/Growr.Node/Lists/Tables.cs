@@ -12,7 +12,7 @@ public static class Tables
     /// <summary>
     /// Raise it when the same events would give other rows or sums. Other columns need tables with other names.
     /// </summary>
-    internal const long Form = 13;
+    internal const long Form = 14;
 
     internal const string Marks = "checkpoint_lists";
 
@@ -40,6 +40,7 @@ public static class Tables
             new("deposit", row => row.Position.Deposit.MinorUnits),
             new("deposit_returned", row => row.Position.DepositReturned.MinorUnits),
             new("shares_deposit", row => row.Position.SharesDeposit), new("check_number", row => row.Check),
+            new("branch", row => (long)row.Branch), new("purpose", row => (long?)row.Purpose ?? 0),
             .. Owned<LoanEntry>(),
         ],
         ReadLoan,
@@ -61,7 +62,8 @@ public static class Tables
             new("method", row => (long?)row.Method ?? -1),
             // As JSON, because PostgreSQL refuses some characters.
             new("proof", row => JsonSerializer.Serialize(row.Proof)), new("needs_checker", row => row.NeedsChecker),
-            new("version", row => row.Version), .. Owned<PaymentEntry>(), new("sought_proof", row => row.Sought),
+            new("version", row => row.Version), new("bank_account", row => (long?)row.BankAccount ?? 0),
+            new("branch", row => (long)row.Branch), .. Owned<PaymentEntry>(), new("sought_proof", row => row.Sought),
             new("canonical_key", row => row.Rail == PaymentRail.Cash ? null : Reference.Canonical(row.Key.Value)),
             new("unconfirmed", row => row.Status == PaymentStatus.Confirmed ? null : $"{row.Status}"),
         ],
@@ -73,6 +75,8 @@ public static class Tables
         {
             NeedsChecker = row.Flag(),
             Version = row.Number(),
+            BankAccount = row.PositiveOrNull(),
+            Branch = (int)row.Number(),
             Owner = row.Owner(),
         },
         [
@@ -142,6 +146,8 @@ public static class Tables
             IsMarkedLate = row.Flag(),
             Position = new(key, status, Units(), principal, Units(), Units(), Units(), Units(), row.Flag()),
             Check = row.Number(),
+            Branch = (int)row.Number(),
+            Purpose = row.PositiveOrNull(),
             Owner = row.Owner(),
         };
         return loan.WrittenOffPrincipal is null

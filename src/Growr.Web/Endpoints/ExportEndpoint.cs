@@ -2,6 +2,7 @@ using System.Globalization;
 using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Exports;
+using Growr.Features.Statements;
 using Growr.Node.Tenancy;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
@@ -58,14 +59,15 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
             {
                 RequireWholeOrganization(call);
                 var isOfToday = RegisterTables.Names.Contains(name);
-                if (isOfToday && http.Request.Query.Count > 0)
-                    throw Invalid($"The export {name} shows today, and takes no parameters.");
+                if (isOfToday && http.Request.Query.Keys.Any(key => key != "branch"))
+                    throw Invalid($"The export {name} shows today, and takes no period.");
                 var (from, until) = Period(http.Request.Query);
-                var view = ViewOf(http.Request.Query);
+                var branch = StatementForm.NumberIn(key => http.Request.Query[key], "branch");
+                var view = ViewOf(http.Request.Query) with { Branch = call.ReadBranch(branch) };
                 turn = await _turns.EnterAsync(call.Tenant, AtOnceMax, isEssential: false, http.RequestAborted)
                     ?? throw Busy(http);
                 return await (isOfToday
-                    ? RegisterTables.ReadAsync(call, name)
+                    ? RegisterTables.ReadAsync(call, name, view)
                     : ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, view));
             });
             // Until the first row is there, a fault can still be answered as one.
@@ -122,7 +124,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
 
     private static (DateOnly From, DateOnly Until) Period(IQueryCollection query)
     {
-        if (query.Keys.Except(["from", "until", "chart", "basis", "rows"]).FirstOrDefault() is { } unknown)
+        if (query.Keys.Except(["from", "until", "chart", "basis", "rows", "branch"]).FirstOrDefault() is { } unknown)
             throw Invalid(
                 $"\"{unknown}\" is not a parameter of an export. Use from, until and basis, such as "
                     + $"?from=2026-01-01&until=2026-01-31."

@@ -68,7 +68,8 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
     {
         var entry = new AddRepayment(
             loan.Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
-            form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form), Guarantee: Number);
+            form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form), Guarantee: Number,
+            BankAccount: Parts.BankAccountChoice.In(form));
         var unusual = await visit.AskAsync(new CheckRepayment(loan.Key, Amount, entry.Proof, entry.ValueDate, Number));
         Office.Lending.PaymentForms.RequireTick(T, form, Amount, unusual);
         var payment = await visit.DoAsync(entry with { IsUnusual = unusual is not null });

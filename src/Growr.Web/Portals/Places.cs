@@ -65,7 +65,7 @@ internal static class Places
     /// <summary>Of the office, a fund has only the settings.</summary>
     public static bool IsForLenders(string path) => path.ToLowerInvariant().Split('/')
         is ["office", ..] and not [_, "settings"]
-        and not [_, "settings", not ("partners" or "backups" or "lending" or "days")];
+        and not [_, "settings", not ("partners" or "backups" or "lending" or "days" or "lists")];
 
     public static bool IsOffice(Visit visit) =>
         visit.Caller.RightTo(Act.ReadLoans) is Scope.OwnOrganization or Scope.AssignedBorrowers;

@@ -74,6 +74,8 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
             ? number
             : throw RefusedError.Invalid(field, words["Write a whole number, such as 6."]);
 
+    public int? OptionalNumber(string field) => Optional(field) is null ? null : Number(field);
+
     /// <summary>With commas or spaces between them; none for an empty field.</summary>
     public IEnumerable<int> Numbers(string field) =>
         from part in this[field].Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)

@@ -30,7 +30,7 @@ internal sealed class BookedLoan(DateOnly first)
 
     /// <summary>The postings of a loan's events up to a day after all its plans, without valuations.</summary>
     public static List<Posting> AllOf(
-        Loan loan, IEnumerable<ILoanEvent> events, Func<PaymentKey, (PaymentRail?, string?)> wayOf)
+        Loan loan, IEnumerable<ILoanEvent> events, Func<PaymentKey, (LedgerAccount?, string?)> wayOf)
     {
         var calendar = new BookingCalendar([(0, new(2026, 1, 12))], [], ProvisionTable.Kenya);
         var past = new PastLoan(loan.Id, BookedEvent.Of(events.Select(one => (1L, one)), calendar));
@@ -86,7 +86,8 @@ internal sealed class BookedLoan(DateOnly first)
     public List<Posting> Postings(DateOnly from, DateOnly until)
     {
         var all = new PortfolioPostings(Calendar, from, until) { Capital = Capital?.Invoke() };
-        return [.. all.Of(Past(), _ => (PaymentRail.Bank, null)).Concat(all.Valuations()).Where(one => one.On >= from)];
+        var own = all.Of(Past(), _ => (LedgerAccount.Bank, null));
+        return [.. own.Concat(all.Valuations()).Where(one => one.On >= from)];
     }
 
     /// <summary>What has come to an account; by default since the beginning and until today.</summary>

@@ -42,7 +42,7 @@ public sealed class CapitalCostTests
         loan.Pay("moved", "60000");
         var past = loan.Past();
         var postings = new LoanPostings(
-            past, loan.Calendar, payment => (payment.Value == "moved" ? null : PaymentRail.Bank, null)).Until(June);
+            past, loan.Calendar, payment => (payment.Value == "moved" ? null : LedgerAccount.Bank, null)).Until(June);
         Assert.Contains(postings.SelectMany(posting => posting.Lines), line => line.Account == LedgerAccount.Held);
         Assert.Equal(-65_000_00, LoanFunds.Of(past, postings, hasInvestors: true).Cash);
     }

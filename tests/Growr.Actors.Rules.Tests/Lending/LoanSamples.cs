@@ -208,8 +208,9 @@ public sealed class LoanSamples : IJournalSamples
         loan = stories.Do(loan, new CorrectRefinancing(
             Id, stories.NextId, Admin, loan.Disbursement!.PaymentKey, new(PaidOutOn.AddDays(-40), 2, 0, false)));
         loan = stories.Do(loan, new SetMeetingStatus(Id, stories.NextId, Admin, dueOn, IsCancelled: true));
-        _ = stories.Do(loan, new CapitaliseArrears(
+        loan = stories.Do(loan, new CapitaliseArrears(
             Id, stories.NextId, Admin, loan.Disbursement!.PaymentKey, new(Kesh("20"), Kesh("5"), Kesh("3"))));
+        _ = stories.Do(loan, new SetBranch(Id, stories.NextId, Admin, Branch: 2, dueOn.AddDays(3)));
         return stories.Events;
     }
 

@@ -41,7 +41,7 @@ public sealed class ListTablesTests : IDisposable
     [InlineData("UPDATE checkpoint_lists SET form = 0")]
     [InlineData("DROP TABLE checkpoint_loans_sums")]
     [InlineData("DROP TABLE checkpoint_payments")]
-    [InlineData("DROP TABLE checkpoint_loan_views")]
+    [InlineData("DROP TABLE checkpoint_views")]
     [InlineData("DROP TABLE checkpoint_lists")]
     public void Tables_of_another_form_or_with_one_missing_are_made_again(string damage)
     {
@@ -104,7 +104,7 @@ public sealed class ListTablesTests : IDisposable
         world.Play(2, () => { });
         Assert.NotEmpty(world.Lists.ViewsOf(world.Lists.Loans(new())));
         _file.Database.Change(Tenant, connection =>
-            connection.Run("UPDATE checkpoint_loan_views SET bytes = substr(bytes, 1, length(bytes) - 1)"));
+            connection.Run("UPDATE checkpoint_views SET bytes = substr(bytes, 1, length(bytes) - 1)"));
         Assert.Empty(world.Lists.ViewsOf(world.Lists.Loans(new())));
     }
 

@@ -50,7 +50,7 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
 
     private static void LossesAreWhatWasWrittenOffOrWaived(Loan loan, List<ILoanEvent> events)
     {
-        var (shown, postings) = (LoanViews.Of(loan), BookedLoan.AllOf(loan, events, _ => (PaymentRail.Bank, null)));
+        var (shown, postings) = (LoanViews.Of(loan), BookedLoan.AllOf(loan, events, _ => (LedgerAccount.Bank, null)));
         var waived = Money.Max(Kes(0),
             loan.Contract!.Principal - loan.Account!.WaivedPrincipal - Sum(loan.Account.Instalments, one => one.Principal));
         var losses = postings.Where(one => !IsOfUnearned(one)).SelectMany(one => one.Lines)

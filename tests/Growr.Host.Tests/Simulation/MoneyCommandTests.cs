@@ -24,7 +24,7 @@ public sealed class MoneyCommandTests
         "AddCollateral", "ReleaseCollateral", "HandBackCollateral", "ConfirmItemsDiffer",
         // These change texts, people or the records of deliveries.
         "UpdateProject", "SetPublicContact", "EraseGuest", "SaveStatementLayout", "RemoveStatementLayout",
-        "RequestServiceOtp", "ConfirmService",
+        "RequestServiceOtp", "ConfirmService", "SavePurpose",
         // These start or stop listening, or take a notice off a list.
         "CreateListener", "DisconnectRail", "RetryRail", "DismissPrompt", "ReviewBalance",
         // This asks the lender for a quote. The lender's wallet finds the money, as it does in the moves.

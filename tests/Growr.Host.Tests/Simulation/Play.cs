@@ -1,3 +1,5 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 
@@ -32,6 +34,10 @@ internal sealed class Play(Story story, Office careful, Office careless)
     public bool HasFund => story.HasFund;
 
     public bool HasCharges => story.HasCharges;
+
+    public bool HasBranches => story.HasBranches;
+
+    public LedgerAccount BankAccount => LedgerAccount.Of(PaymentRail.Bank, HasBranches ? 1021 : null);
 
     public bool HasMoreStepsToday => story.Steps.FindLast(one => one.On == Today) != Step;
 
@@ -138,6 +144,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
             await BothAsync(office => WorldCheck.StatementAsync(this, office));
             await TwinLaw.ExportsAsync(this, FirstOpenDay, day);
             await PartsLaw.ExportsAsync(careless, Story.Start, day);
+            await PartsLaw.BranchesAsync(this, careless);
             await BothAsync(office => PocketLaw.RunAsync(this, office));
             if (story.EndsWithRefusals)
                 await RefusalLaw.ProvokeAsync(careless);

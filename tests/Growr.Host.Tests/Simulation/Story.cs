@@ -28,6 +28,9 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     /// <summary>True if the office begins with tax and insurance on its loans.</summary>
     public bool HasCharges { get; init; } = Seed % 3 != 1;
 
+    /// <summary>True if the office has branches, and its money in a second bank account.</summary>
+    public bool HasBranches { get; init; } = Seed % 2 == 1;
+
     /// <summary>True if the careless office tries all its commands again in the end, which spoils its books.</summary>
     public bool EndsWithRefusals { get; init; }
 

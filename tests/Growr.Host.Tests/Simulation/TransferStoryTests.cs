@@ -45,6 +45,24 @@ public sealed class TransferStoryTests
         Assert.Matches("(?s)with a list.*her group is paused.*with a list", $"{play}");
     }
 
+    [Fact, Slow]
+    public async Task Members_change_their_branches_around_corrections_top_ups_and_closed_months()
+    {
+        await using var node = new SimulatedNode();
+
+        var plays = await node.PlayAsync([.. ((int[])[1, 3, 5, 7]).Select(BranchStoryOf)]);
+
+        var told = string.Join("\n\n", plays);
+        Assert.True(plays.TrueForAll(play => play.Failure is null), told);
+        Assert.Contains("goes to branch 2", told, StringComparison.Ordinal);
+    }
+
+    private static Story BranchStoryOf(int seed) => Story.Of(seed,
+        (1, 2, LendingMoves.LendAsync), (1, 15, RepaymentMoves.TransferAsync), (1, 16, BranchMoves.MoveAsync),
+        (1, 25, CashMoves.CollectAsync), (1, 25, CashMoves.BankAgentsCashAsync), (2, 2, OfficeMoves.CloseMonthAsync),
+        (2, 15, RepaymentMoves.TransferAsync), (2, 16, TransferMoves.TopUpAsync), (2, 25, BranchMoves.MoveAsync),
+        (3, 2, ChangeMoves.WriteOffAsync), (3, 2, BranchMoves.MoveAsync), (3, 15, OfficeMoves.CloseMonthAsync));
+
     private static Story HeldStoryOf(int seed) => Story.Of(seed,
         (1, 2, LendingMoves.LendAsync), (1, 15, HeldMoves.ReceiveFromStrangerAsync),
         (1, 16, ReferenceMoves.PayByStandingOrderAsync), (1, 25, RepaymentMoves.TransferAsync),

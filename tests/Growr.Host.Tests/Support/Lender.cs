@@ -246,16 +246,17 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     /// <summary>A signed loan of 6,000 over three months, whose payout by mobile money waits for a second admin.
     /// </summary>
     public async Task<PaymentView> WaitingPayoutAsync(
-        Member member, ProjectKey? project = null, Caller? by = null, bool isTopUp = false)
+        Member member, ProjectKey? project = null, Caller? by = null, bool isTopUp = false, int? purpose = null)
     {
-        var loan = await ApplyAsync(member, project ?? Project, isTopUp: isTopUp);
+        var loan = await ApplyAsync(member, project ?? Project, isTopUp: isTopUp, purpose: purpose);
         var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
         await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), member.Caller);
         return await DoAsync(new AddDisbursement(loan.Key), by);
     }
 
     public async Task<LoanView> ApplyAsync(
-        Member member, ProjectKey project, string amount = "6000", int duration = 3, bool isTopUp = false)
+        Member member, ProjectKey project, string amount = "6000", int duration = 3, bool isTopUp = false,
+        int? purpose = null)
     {
         var request = await DoAsync(new CreatePresentationRequest(project), member.Caller);
         return await DoAsync(new ApplyForLoan(new()
@@ -269,6 +270,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
                 ? new(PaymentRail.Bank, "0110223344")
                 : new(PaymentRail.MobileMoney, member.Phone),
             IsTopUp = isTopUp,
+            Purpose = purpose,
         }), member.Caller);
     }
 
@@ -280,9 +282,9 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     }
 
     /// <summary>The same, paid out by hand.</summary>
-    public async Task<LoanKey> LendAsync(Member member, ProjectKey? project = null)
+    public async Task<LoanKey> LendAsync(Member member, ProjectKey? project = null, int? purpose = null)
     {
-        var payout = await WaitingPayoutAsync(member, project);
+        var payout = await WaitingPayoutAsync(member, project, purpose: purpose);
         await DoAsync(new ConfirmDisbursement(payout.Key, Proof: $"t{Ids.NewRandom()[..8]}"), SecondAdmin);
         return payout.Facts.LoanKey;
     }

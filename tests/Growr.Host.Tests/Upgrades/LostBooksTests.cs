@@ -83,7 +83,8 @@ public sealed class LostBooksTests
             "REPLACE INTO subjects (Hash, TenantId) SELECT Hash, TenantId FROM subjects");
         ArchiveTests.Sql(folder, "checkpoints.db",
             "UPDATE checkpoint_loans SET owner = '', agent = '', is_linked = 1");
-        ArchiveTests.Sql(folder, "checkpoints.db", "UPDATE checkpoint_people_marks SET form = '2' || substr(form, 2)");
+        ArchiveTests.Sql(folder, "checkpoints.db",
+            "UPDATE checkpoint_people_rounds SET form = '2' || substr(form, 2)");
     }
 
     private static async Task<ActorId> ImportAsync(Lender lender)

@@ -6,7 +6,7 @@ namespace Growr.Features.Accounts;
 /// <summary>
 /// Invites a person: admins, auditors, investors and operators by e-mail address, agents and borrowers by phone number.
 /// The node sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
-/// an organization are told of a new one; see `confirmAdmin`.
+/// an organization are told of a new one; see `confirmAdmin`. The person begins in your branch.
 /// </summary>
 [Needs(Act.ManageUsers), ForKeys(ApiRight.ManageMembers), OnRepeat(Repeat.RunAgain)]
 internal sealed record AddMember(NewMember Member) : Command<Invited>
@@ -30,10 +30,18 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,
-            mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization, isByKey: call.Caller.Key is not null)).OrThrow();
+            mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization, isByKey: call.Caller.Key is not null,
+            branch: tenant == call.Tenant ? await BranchAsync(call) : OfficeLists.HeadOffice)).OrThrow();
         await call.TellAdminsAsync(Notice.AdminInvited, invited.User);
         return invited;
     }
+
+    /// <summary>That of the person who invites, while it is open.</summary>
+    private static async Task<int> BranchAsync(Call call) =>
+        call.Node.FindOrganization(call.Tenant)?.BranchList() is { HasSeveral: true } branches
+        && branches.Find((await call.Get<UserAccounts>().FindAsync(call.User))?.Branch) is { IsClosed: false } own
+            ? own.Number
+            : OfficeLists.HeadOffice;
 
     private Task<Contact> CardAsync(Call call)
     {

@@ -18,7 +18,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
     /// <returns>The same for a repeated command. DUPLICATE when the contact is taken by somebody the inviter may know of.</returns>
     public async Task<Answer<Invited>> InviteAsync(
         UserType type, TenantId tenant, string name, Contact contact, string locale, ActorId by, TenantId from,
-        CommandId command, ActorId? agent = null, bool mayKnowAll = false, bool isByKey = false)
+        CommandId command, ActorId? agent = null, bool mayKnowAll = false, bool isByKey = false, int branch = 0)
     {
         var id = keys.MadeBy("user", by, command);
         var channel = outbox.ChannelTo(contact);
@@ -37,6 +37,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
                     ? new Invited(users.Shown(same), channel is null ? code : null, channel)
                     : new Refusal(Codes.Conflict, "This command id was used for something else.");
             var row = users.Row(id, type, tenant, name, contact, locale, UserStatus.Invited);
+            row.Branch = branch;
             var known = await users.TakenInAsync(db, row, contact);
             if (known.Exists(other => mayKnowAll || other == tenant.Value || other == from.Value))
                 return type == UserType.Borrower ? SharedPhone : Known;

@@ -82,6 +82,7 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
             foreach (var door in contact is null ? [] : users.DoorsOf(row, contact))
                 db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, door).ToListAsync());
             (row.Status, row.ErasedAt, row.Name, row.AgentId, row.LastLoginAt, row.Locale) = (next, clock.GetUtcNow(), keys.Seal(row, "name", ""), null, null, "");
+            row.Branch = OfficeLists.HeadOffice;
             await users.StripAsync(db, row);
         }
         var ended = await Logins.EndAllAsync(db, row.Id, SessionEnd.UserErased, clock.GetUtcNow());

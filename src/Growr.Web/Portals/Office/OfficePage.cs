@@ -24,18 +24,20 @@ public abstract class OfficePage : PortalPage
     internal async Task<PaymentView> ConfirmAsync(
         PaymentKey key, string? code, string? proof, DateOnly? on, int? row = null, Money? transferTotal = null)
     {
-        var isReused = Parts.ReuseTick.IsSet(Visit.Form);
+        var (isReused, account) = (Parts.ReuseTick.IsSet(Visit.Form), Parts.BankAccountChoice.In(Visit.Form));
         return await Visit.DoAsync<PaymentView>((await Visit.AskAsync(new GetPayment(key)))?.Facts.Direction switch
         {
-            PaymentDirection.Disbursement => new ConfirmDisbursement(key, code, proof, on, transferTotal, isReused),
+            PaymentDirection.Disbursement =>
+                new ConfirmDisbursement(key, code, proof, on, transferTotal, isReused, account),
             PaymentDirection.Repayment => new ConfirmRepayment(key, code, proof),
-            _ => new ConfirmReturn(key, code, proof, on, transferTotal, isReused),
+            _ => new ConfirmReturn(key, code, proof, on, transferTotal, isReused, BankAccount: account),
         }, row);
     }
 
     internal Task<PaymentView> RepayAsync(
         LoanKey loan, Money amount, PaymentRail rail, string proof, DateOnly on, int? row = null) =>
-        Visit.DoAsync(new AddRepayment(loan, amount, rail, proof, on), row);
+        Visit.DoAsync(
+            new AddRepayment(loan, amount, rail, proof, on, BankAccount: Parts.BankAccountChoice.In(Visit.Form)), row);
 
     /// <summary>Takes the forms of a payment that the node sends.</summary>
     internal Task<SentMoney> SettlePayoutAsync(SentForm form) => Visit.DoAsync<SentMoney>(form.Kind switch

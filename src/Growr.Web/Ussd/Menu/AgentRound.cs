@@ -172,16 +172,24 @@ internal static class AgentRound
         {
             "1" when held.IsPositive => d.Amount("a.dep", [], Questions.OneOf(held), held, amount =>
                 d.Ask("a.dep.ref", [], slip => slip == "0" ? d.MainAsync()
-                    : Reference.Canonical(slip).Length > 0 ? DepositAsync(amount, slip) : Step.NotUnderstood),
+                    : Reference.Canonical(slip).Length > 0 ? BankAsync(amount, slip) : Step.NotUnderstood),
                 d.MainAsync),
             "1" => d.Empty(d.MainAsync),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
         });
 
-        async Task<Step> DepositAsync(Money amount, string slip) =>
-            d.End("a.dep.ok", ("amt", amount), ("float", (await d.DoAsync(new DepositCash(amount, slip))).Held));
+        Task<Step> BankAsync(Money amount, string slip) => d.Organization.BankList().Open.ToList() is [_, _, ..] open
+            ? d.ListAsync("a.dep.bank", "list5", () => Task.FromResult(open.ConvertAll(account =>
+                new Line(Gsm.Plain(account.Name, AccountNameMax), () => DepositAsync(amount, slip, account.Number)))),
+                d.MainAsync)
+            : DepositAsync(amount, slip, account: null);
+
+        async Task<Step> DepositAsync(Money amount, string slip, int? account) => d.End("a.dep.ok", ("amt", amount),
+            ("float", (await d.DoAsync(new DepositCash(amount, slip, BankAccount: account))).Held));
     }
+
+    private const int AccountNameMax = 18;
 
     private static async Task<Money> HeldAsync(this Dialogue d, Currency currency) =>
         (await d.AskAsync(new ListCashFloats())).Items().Find(one => one.Held.Currency == currency)?.Held

@@ -238,7 +238,7 @@ public sealed class ImportedLoanTests
         var view = LoanViews.Of(stories.Agree(loan, back, On));
         Assert.Equal((LoanStatus.Cancelled, Kesh("0"), null), (view.Status, view.OutstandingAmount, view.Disbursement));
         Assert.All(
-            BookedLoan.AllOf(loan, stories.Events, _ => (PaymentRail.Bank, null)).SelectMany(one => one.Lines)
+            BookedLoan.AllOf(loan, stories.Events, _ => (LedgerAccount.Bank, null)).SelectMany(one => one.Lines)
                 .GroupBy(line => line.Account),
             lines => Assert.Equal(0, lines.Sum(line => line.Amount.MinorUnits)));
     }

@@ -61,7 +61,7 @@ internal sealed class CountComparison(Gate gate, Organization organization, Ledg
 
     private string Exports(LedgerReading ledger, IReadOnlyList<LedgerView> views)
     {
-        var rows = new PastRows(ledger.Loans, From, Until, default);
+        var rows = new PastRows(ledger.Loans, From, Until, default, default);
         object[] lines =
         [
             .. ledger.Postings(From, Until, default).Where(placed => placed.Posting.On >= From)

@@ -122,7 +122,7 @@ public sealed class ColumnMeaningTests
         string heading, params string[] cells) =>
     [
         .. Read(FileColumns.Form, $"Name,Phone,{heading}{string.Concat(cells.Select(cell => $"\nRose,1,{cell}"))}")
-            .Rows.Select(new FileColumns("KE", Hints.Today).Read),
+            .Rows.Select(new FileColumns("KE", Hints.Today, new([])).Read),
     ];
 
     private static void AssertAsked(ListForm form, string text)

@@ -112,7 +112,7 @@ public sealed class RepaymentImportTests(LedgerHouse house)
         await RefusesAsync(Codes.Forbidden, payroll.SendAsync(List, null, lender.Agent.Caller));
         await RefusesAsync(Codes.IllegalState, payroll.SendAsync(List, more, lender.SecondAdmin));
         await RefusesAsync(Codes.IllegalState, payroll.SendAsync(List.Replace("15,David Kamau", "14,"), more, first));
-        Assert.Equal(new("FT1", payroll.PaidOn, Kes("5000"), house.MonthEnd, first.User),
+        Assert.Equal(new("FT1", payroll.PaidOn, Kes("5000"), house.MonthEnd, first.User, 1020),
             Assert.Single((await lender.AskAsync(new ListRepaymentProposals())).Items()));
         Assert.Equal(Nothing, await payroll.RepaidAsync());
 

@@ -54,7 +54,7 @@ public sealed class PeopleIndexTests(LendingHouse shared, PostgresServer server)
         Assert.Equal((0, 0), await FoundAsync(house.Agent));
         await house.Gate.Get<DataKeys>().RotateAsync(tenant);
         Assert.Equal((1, 1), await FoundAsync(house.Admin));
-        house.Node.Checkpoints.Change(tenant, connection => connection.Run("DROP TABLE checkpoint_people_marks"));
+        house.Node.Checkpoints.Change(tenant, connection => connection.Run("DROP TABLE checkpoint_people_rounds"));
         Assert.Equal((1, 1), await FoundAsync(house.Admin));
 
         await house.Admin.DataAsync(

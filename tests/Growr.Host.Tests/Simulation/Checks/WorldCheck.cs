@@ -14,7 +14,6 @@ internal static class WorldCheck
 
     private static readonly Dictionary<LedgerAccount, Purse[]> Purses = new()
     {
-        [LedgerAccount.Bank] = [Purse.Bank],
         [LedgerAccount.Cash] = [Purse.CashBox, Purse.AgentsBag, Purse.SecondAgentsBag],
         [LedgerAccount.MobileMoney] = [Purse.Paybill],
         [LedgerAccount.Rootstock] = [Purse.Wallet],
@@ -24,6 +23,7 @@ internal static class WorldCheck
 
     public static void Accounts(Play play, PeriodFigures report, DateOnly day) => FailedCheckException.ThrowIfAny(Name,
         from account in Purses.Select(pair => (pair.Key, Real: pair.Value.Sum(purse => play.World.In(purse, day))))
+            .Append((Key: play.BankAccount, Real: play.World.In(Purse.Bank, day)))
             .Append((Key: LedgerAccount.Held, Real: -play.World.HeldOn(day)))
         let booked = report.Balance(account.Key)
         where booked != account.Real
@@ -35,7 +35,7 @@ internal static class WorldCheck
     {
         FailedCheckException.ThrowIfAny(Name, await FindingsAsync(play, office));
         var shown = (await office.AskAsync(new ListMoneyBalances()))
-            .Single(money => money.Account == LedgerAccount.Bank.Number).Balance.Units();
+            .Single(money => money.Account == play.BankAccount.Number).Balance.Units();
         if (play.World.In(Purse.Bank, play.Today) is var real && shown != real)
             throw new FailedCheckException(Name, $"the bank account shows {shown:N2} instead of {real:N2}");
     }

@@ -1,6 +1,8 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Guarantees;
+using Growr.Features.Reports;
 using Growr.Features.Sheets;
 
 namespace Growr.Host.Tests.Simulation;
@@ -34,6 +36,25 @@ internal static class PartsLaw
         foreach (var entry in (await office.RowsAsync("journal", from, until)).GroupBy(row => row["Entry"]))
             Same($"the debits of \"{entry.First()["Text"]}\"", entry.Sum(row => row.Amount("Credit")),
                 entry.Select(row => row.Amount("Debit")));
+    }
+
+    public static async Task BranchesAsync(Play play, Office office)
+    {
+        if (!play.HasBranches)
+            return;
+        var whole = await ReadAsync(branch: null);
+        var parts = await Task.WhenAll(BranchMoves.Branches.Select(branch => ReadAsync(branch)));
+        foreach (var name in parts.Append(whole).SelectMany(figures => figures.Keys).Distinct())
+            Same($"the branches' {name}", whole.GetValueOrDefault(name),
+                parts.Select(figures => figures.GetValueOrDefault(name)));
+
+        async Task<Figures> ReadAsync(int? branch)
+        {
+            var report = (await office.AskAsync(new GetPeriodReport(Story.Start, play.Today, branch))).Currencies[0];
+            var owed = (await office.AskAsync(new GetLendingFigures(Branch: branch)))[0].OutstandingPrincipal.Units();
+            Same($"the loans of branch {branch}", report.Balance(LedgerAccount.Loans), [owed]);
+            return Figures.OfAccounts(report);
+        }
     }
 
     private static void Payout(Borrower borrower, LoanView loan)

@@ -18,6 +18,8 @@ internal static class OfficeMoves
         var terms = FirstTerms(play.Dice) with { Charges = play.HasCharges ? ChargeMoves.Usual : null };
         var slip = play.World.Receive(Purse.Bank, 150_000, play.Today);
         play.Tell($"The office opens with {slip.Amount:N2}. It lends {InWords(terms)}.");
+        if (play.HasBranches)
+            await play.BothAsync(BranchMoves.OpenAsync);
         await play.BothAsync(async office => office.Project = await OpenAsync(office, "Dairy goats", terms, slip));
     }
 

@@ -65,6 +65,8 @@ public sealed class ForeignIdTests
         "askForPledges", "pledges", "pledgePaper", "confirmPledge", "endPledge",
         // These are asked in RepaymentListPageTests and WholeListTests.
         "deductions", "pauseGroup",
+        // It is asked in BranchTests.
+        "assignBranch",
         // It is asked in CommitteeTests.
         "setCreditCommittee",
         // These need a guarantee or a backup that waits, so the loan's and the organization's IDs alone lead nowhere.

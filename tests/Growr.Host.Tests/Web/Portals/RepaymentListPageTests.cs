@@ -41,9 +41,9 @@ public sealed class RepaymentListPageTests(LedgerHouse house)
             Assert.All(divided.Members,
                 member => Assert.Equal((member.Asked, true), (member.Amount, member.Held.IsZero)));
         }
-        await LedgerHouse.RefusesAsync("NOT_FOUND", stranger.Lender.AskAsync(new ListDeductions(group.Id, dueBy)));
+        await LedgerHouse.RefusesAsync("NOT_FOUND", stranger.Lender.AskAsync(new ListDeductions(dueBy, group.Id)));
         await LedgerHouse.RefusesAsync(
-            "FORBIDDEN", lender.AskAsync(new ListDeductions(group.Id, dueBy), lender.Agent.Caller));
+            "FORBIDDEN", lender.AskAsync(new ListDeductions(dueBy, group.Id), lender.Agent.Caller));
     }
 
     [Fact]

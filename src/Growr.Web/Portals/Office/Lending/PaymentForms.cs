@@ -88,7 +88,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private async Task TakeTransferAsync()
     {
         var entry = new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"),
-            form.Day("valueDate"), form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form));
+            form.Day("valueDate"), form["isSeparate"] == "yes", ReusesReference: Parts.ReuseTick.IsSet(form),
+            BankAccount: Parts.BankAccountChoice.In(form));
         await AskAsync(entry.Proof);
         await DoAsync(entry with { IsUnusual = Unusual is not null });
     }

@@ -38,6 +38,7 @@ internal static class ProjectSteps
         IsSeparate = form["isSeparate"] == "yes",
         ReusesReference = Parts.ReuseTick.IsSet(form),
         ValueDate = form.Day("valueDate"),
+        BankAccount = Parts.BankAccountChoice.In(form),
     };
 
     public static async Task<string> StepAsync<T>(this Visit visit, Command<T> command, string said)

@@ -2,6 +2,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Growr.Features.Exports;
 using Growr.Features.Reports;
+using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals.Office;
 
@@ -13,11 +14,11 @@ public abstract class PeriodPage : OfficePage
 
     internal override void Admit() => Visit.Require(Act.MoveLoans);
 
-    internal async Task<PeriodReport?> ReportAsync(DateOnly from, DateOnly until)
+    internal async Task<PeriodReport?> ReportAsync(DateOnly from, DateOnly until, int? branch = null)
     {
         try
         {
-            return await Visit.AskAsync(new GetPeriodReport(from, until));
+            return await Visit.AskAsync(new GetPeriodReport(from, until, branch));
         }
         catch (RefusedError refused) when (refused.Refusal is { Retryable: true } or { Code: Codes.Validation })
         {
@@ -27,7 +28,12 @@ public abstract class PeriodPage : OfficePage
     }
 
     // By way of a form, because that renews a session which has run out while the page was open.
-    internal void Export(SentForm form, DateOnly from, DateOnly until) =>
-        Visit.GoTo($"export/{form.Id("table")}.{form.Id("format")}"
-            + (RegisterTables.Names.Contains(form.Id("table")) ? "" : $"?from={from:O}&until={until:O}"));
+    internal void Export(SentForm form, DateOnly from, DateOnly until, int? branch = null)
+    {
+        var table = form.Id("table");
+        var query = RegisterTables.Names.Contains(table)
+            ? QueryString.Empty
+            : QueryString.Create("from", $"{from:O}").Add("until", $"{until:O}");
+        Visit.GoTo($"export/{table}.{form.Id("format")}{(branch is null ? query : query.Add("branch", $"{branch}"))}");
+    }
 }

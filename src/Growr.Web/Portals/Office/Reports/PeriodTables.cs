@@ -2,12 +2,15 @@ using Growr.Actors.Accounting;
 using Growr.Features.Accounting;
 using Growr.Features.Core.Wording;
 using Growr.Features.Reports;
+using Growr.Web.Portals.Parts;
 
 namespace Growr.Web.Portals.Office;
 
 /// <summary>The statements of a period in one currency.</summary>
-internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures figures)
+internal sealed class PeriodTables(Visit visit, PeriodReport period, PeriodFigures figures)
 {
+    private Words T => visit.Words;
+
     public PeriodFigures Figures => figures;
 
     public Money Principal => Sum(figures.Classes, some => some.Principal);
@@ -62,7 +65,7 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
     private ReportTable CashFlow() => new(
         T["Cash and bank, {0}", figures.Currency],
         [T["Kind"], T["At the start"], T["Came in"], T["Went out"], T["At the end"]],
-        [.. Between(0, LedgerAccount.Loans.Number).Select(account => Movement(T[account.Name], account))]);
+        [.. Between(0, LedgerAccount.Loans.Number).Select(account => Movement(NameOf(account), account))]);
 
     private ReportTable Assets()
     {
@@ -94,16 +97,18 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
     private ReportTable TrialBalance() => new(
         T["Trial balance, {0}", figures.Currency],
         [T["Ledger account"], T["At the start"], T["Debits"], T["Credits"], T["At the end"]],
-        [.. figures.Accounts.Select(account => Movement($"{account.Account} {T[account.Name]}", account))])
+        [.. figures.Accounts.Select(account => Movement($"{account.Account} {NameOf(account)}", account))])
     {
         Note = T["A balance below zero is a credit."],
     };
+
+    private string NameOf(AccountBalance account) => visit.BankName(account.Account) ?? T[account.Name];
 
     private static object?[] Movement(string name, AccountBalance account) =>
         [name, account.Opening, account.Debit, account.Credit, account.Closing];
 
     private List<object?[]> Lines(IEnumerable<AccountBalance> accounts, Func<AccountBalance, Money> amount) =>
-        [.. accounts.Where(one => !amount(one).IsZero).Select(object?[] (one) => [T[one.Name], amount(one)])];
+        [.. accounts.Where(one => !amount(one).IsZero).Select(object?[] (one) => [NameOf(one), amount(one)])];
 
     private IEnumerable<AccountBalance> Between(int first, int before) =>
         figures.Accounts.Where(account => account.Account >= first && account.Account < before);

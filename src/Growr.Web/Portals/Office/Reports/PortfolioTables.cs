@@ -4,6 +4,7 @@ using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Features.Reports;
+using Growr.Web.Portals.Parts;
 
 namespace Growr.Web.Portals.Office;
 
@@ -13,23 +14,24 @@ internal static class PortfolioTables
     /// <summary>From stored sums, so it reads no loan.</summary>
     public static async Task<Report> TodayAsync(Visit visit)
     {
-        var (T, today) = (visit.Words, visit.Today);
+        var (T, today, branch) = (visit.Words, visit.Today, visit.Branch?.Number);
         List<ReportTable> tables =
         [
-            .. (await visit.AskAsync(new GetLendingFigures()))
+            .. (await visit.AskAsync(new GetLendingFigures(Branch: branch)))
                 .Select(one => Quality(T, today, one.OutstandingPrincipal, one.AtRisk30, one.AtRisk90, one.Risk)),
-            .. Vintages(T, await visit.AllAsync(new ListVintages())),
+            .. Vintages(T, await visit.AllAsync(new ListVintages(Branch: branch))),
             await CostsAsync(visit),
         ];
         return new($"{T["Reports"]}, {T.Of(today)}", visit.Organization!.LegalName, today,
             tables.FindAll(table => table.Rows.Count > 0));
     }
 
-    public static Report Of(Words T, PeriodReport period) => new(
-        T["Reports from {0} to {1}", period.From, period.Until], period.LegalName, period.Until,
+    public static Report Of(Visit visit, PeriodReport period) => new(
+        visit.Words["Reports from {0} to {1}", period.From, period.Until], period.LegalName, period.Until,
         [
             .. from figures in period.Currencies
-               let statements = new PeriodTables(T, period, figures)
+               let T = visit.Words
+               let statements = new PeriodTables(visit, period, figures)
                from table in statements.All().Concat(Vintages(T, figures.Vintages))
                    .Prepend(Quality(
                        T, period.Until, statements.Principal, figures.AtRisk30, figures.AtRisk90, figures.Risk))

@@ -1,3 +1,4 @@
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Features.Exports;
@@ -12,6 +13,9 @@ namespace Growr.Web.Portals.Office;
 /// <param name="Tables">In order.</param>
 public sealed record Report(string Title, string Of, DateOnly On, IReadOnlyList<ReportTable> Tables)
 {
+    /// <summary>The same, said to be of one branch; null for all.</summary>
+    internal Report In(NamedItem? branch) => branch is null ? this : this with { Of = $"{Of}, {branch.Name}" };
+
     /// <summary>The file that the address asks for; null for the page.</summary>
     internal async Task<Download?> FileAsync(Visit visit, string name)
     {

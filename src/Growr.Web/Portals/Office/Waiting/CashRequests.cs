@@ -26,7 +26,7 @@ internal sealed class CashRequests : IFeature
         {
             var (facts, proposal) = (entry.Facts, entry.Proposal!);
             var what = $"{CashTable.KindOf(T, facts.Kind)}: {T.Of(facts.Amount)}, "
-                + $"{CashTable.AccountsOf(T, facts)}, {T.Of(facts.On)}";
+                + $"{CashTable.AccountsOf(inbox.Visit, facts)}, {T.Of(facts.On)}";
             await inbox.AddAsync(proposal.By,
                 proposal.Reason is null
                     ? T["An entry of the cash book is to be posted"]

@@ -18,7 +18,12 @@ internal sealed class ImportRequests : IFeature
             return;
         foreach (var one in inbox.Some(await visit.AskAsync(new ListRepaymentProposals { First = InboxItems.KindMax })))
         {
-            var sent = new ListedTransfer(one.Proof, one.ValueDate) { Total = one.TransferTotal, DueBy = one.DueBy };
+            var sent = new ListedTransfer(one.Proof, one.ValueDate)
+            {
+                Total = one.TransferTotal,
+                DueBy = one.DueBy,
+                BankAccount = one.BankAccount,
+            };
             var advice = T["Get the list from its payer, and check the statement. To agree, post it too."];
             await inbox.AddAsync(one.ProposedBy,
                 T["A list of repayments of {0} is to be posted: {1}", one.TransferTotal, one.Proof],

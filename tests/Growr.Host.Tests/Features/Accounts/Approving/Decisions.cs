@@ -20,6 +20,7 @@ using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
 using Growr.Features.Reports;
 using Growr.Features.Sheets;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -49,6 +50,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["set a rate"] = new(ApprovalRule.SettingRate, one => one.RateAsync()),
         ["close a month"] = new(ApprovalRule.ClosingMonth, one => one.MonthAsync()),
         ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, one => one.ManualEntryAsync()),
+        ["add a bank account"] = new(ApprovalRule.ChangingCashBook, one => one.BankAccountAsync()),
         ["date cash back"] = new(ApprovalRule.BackdatingCash, one => one.OldDepositAsync()),
         ["receive an admin's cash"] = new(ApprovalRule.ReceivingCash, one => one.HandoverAsync()),
         ["approve a sheet"] = new(ApprovalRule.ApprovingSheet, one => one.SheetAsync()),
@@ -220,6 +222,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private Task<Confirm> ProvisionsAsync() => TwiceAsync(
         new SetProvisionTable(new([new(LoanClass.Performing, 0, RateE4.Zero)], 31)), now => now.Classes.Length == 1);
+
+    // It is closed, so that no other decision must name an account.
+    private async Task<Confirm> BankAccountAsync()
+    {
+        await Office.Lender.DoAsync(new SaveBankAccount("Equity"));
+        await DoAsync(new SaveBankAccount("Co-op", IsClosed: true));
+        return await FromInboxAsync();
+    }
 
     private async Task<Confirm> RetentionAsync()
     {

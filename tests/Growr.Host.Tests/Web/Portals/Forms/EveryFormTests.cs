@@ -43,6 +43,8 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await TransferTests.PlayAsync(walk);
         await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
             await RepaymentListPageTests.PlayAsync(walk, node);
+        await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
+            await ListsPageTests.PlayAsync(walk, node);
         await CollateralStoryTests.PlayAsync(walk);
         await GuaranteePageTests.PlayAsync(walk);
         await new PledgeStoryTests().PlayAsync(walk);

@@ -1,0 +1,23 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+
+namespace Growr.Features.Tenancy;
+
+/// <summary>
+/// Adds, renames or closes a branch. The first one is the head office, with the number 0, and has everything that was
+/// given to no other. A branch limits nobody's rights.
+/// </summary>
+/// <param name="Name">Its name, 1 to 60 characters.</param>
+/// <param name="Number">The branch to change; by default a new one.</param>
+/// <param name="IsClosed">True if nothing new can be given to it.</param>
+[Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
+internal sealed record SaveBranch(string Name, int? Number = null, bool IsClosed = false)
+    : Command<OrganizationView>
+{
+    protected override Task<OrganizationView> RunAsync(Call call)
+    {
+        call.NeedsLender();
+        var change = new OrganizationChange.SaveBranch(new(Name.Trim(), Number, IsClosed)) { Command = call.Command };
+        return call.ShownAsync(call.Change(call.Tenant, change));
+    }
+}
