@@ -113,6 +113,12 @@ public enum CorrectionKind
 
     /// <summary>A guarantor is freed.</summary>
     ReleaseGuarantor,
+
+    /// <summary>The LISTED guarantor of `guarantee` is asked, and is liable from their signature.</summary>
+    AddGuarantor,
+
+    /// <summary>The `item` is pledged, and that of `collateral` is freed.</summary>
+    AddCollateral,
 }
 
 /// <summary>What can be waived.</summary>
@@ -160,16 +166,19 @@ public sealed record LoanCorrection(CorrectionKind Kind)
     /// <summary>Number of the waiver; null unless `kind` is UNDO_WAIVER.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Waiver { get; init; }
 
-    /// <summary>Number of the item; null unless `kind` is RELEASE_COLLATERAL.</summary>
+    /// <summary>Number of the item; null unless one is released, sold or replaced.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Collateral { get; init; }
 
     /// <summary>Key of the payment that has bounced, or that a sale of collateral has brought; else null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PaymentKey? Payment { get; init; }
 
-    /// <summary>Number of the guarantee; null unless `kind` is RELEASE_GUARANTOR.</summary>
+    /// <summary>Number of the guarantee; null unless `kind` is RELEASE_GUARANTOR or ADD_GUARANTOR.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Guarantee { get; init; }
+
+    /// <summary>The new item; null unless `kind` is ADD_COLLATERAL.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public NewCollateral? Item { get; init; }
 }
 
 /// <summary>Who entered the borrower's code for a delivery.</summary>

@@ -68,6 +68,7 @@ internal static class PayingOut
         if (!loan.Account.Allocations.IsEmpty || loan.Returns.Values.Any(returned => !returned.IsReversed))
             return Refuse(Codes.IllegalState, "The payout cannot be reversed: the borrower has already repaid "
                 + "something or got money back. Reverse those payments first.");
+        if (Joining.EarlierPlanFault(loan, plans: 0) is { } bound) return bound;
         var reversed = new DisbursementReversed(meta, loan.Key, reverse.PaymentKey, reverse.Reason)
         {
             On = reverse.On,

@@ -19,6 +19,7 @@ internal static class LoanRows
     private static readonly RowForm Records = new(form =>
     {
         if (form.Type == typeof(LoanView)) Shape(form);
+        if (form.Type == typeof(LoanCorrection)) RowForm.Leave(form, "item");
         // Rows that were signed before have neither, and the days grow without an event.
         if (form.Type == typeof(ScheduleLine)) RowForm.Leave(form, "daysPastDue", "isReplaced");
     });

@@ -25,7 +25,10 @@ internal static class Correcting
             Undoing.PauseFault(loan, new(fromOn, untilOn)),
         { Kind: CorrectionKind.UndoPlan } => Undoing.PlanFault(loan, on),
         { Kind: CorrectionKind.ChargeBounceFee, Payment: { } payment } => BounceFees.Fault(loan, payment, on),
-        { Kind: CorrectionKind.AddPaperGuarantors } => PaperGuarantors.Fault(loan),
+        { Kind: CorrectionKind.AddPaperGuarantors } => PaperGuarantors.ProposalFault(loan),
+        { Kind: CorrectionKind.AddGuarantor, Guarantee: { } number } => Joining.ProposalFault(loan, number),
+        { Kind: CorrectionKind.AddCollateral, Item: { } item } =>
+            Collateral.ProposalFault(loan, item, correction.Collateral),
         { Kind: CorrectionKind.ReleaseCollateral, Collateral: { } item } =>
             Collateral.ReleaseFault(loan, item, correction.Payment),
         { Kind: CorrectionKind.DemandGuarantees } => Demanding.Fault(loan, on),
@@ -57,6 +60,10 @@ internal static class Correcting
                 return [BounceFees.Charge(loan, correction.Payment!.Value, proposal.By, proposal.Reason, on, meta)];
             case CorrectionKind.AddPaperGuarantors:
                 return PaperGuarantors.Begun(loan, meta);
+            case CorrectionKind.AddGuarantor:
+                return [new GuaranteeEvents.GuarantorAskedAgain(meta, loan.Key, correction.Guarantee!.Value, null)];
+            case CorrectionKind.AddCollateral:
+                return [.. Collateral.Confirmed(loan, proposal, meta)];
             case CorrectionKind.ReleaseCollateral:
                 return
                 [

@@ -22,7 +22,7 @@ internal static class Undoing
         return today > plan.On.AddDays(PlanDaysMax)
             ? Refuse(Codes.IllegalState, $"A new schedule can be undone for {PlanDaysMax} days, and this one began "
                 + $"on {ValueDate.Text(plan.On)}. Agree on another one with the borrower.")
-            : null;
+            : Joining.EarlierPlanFault(loan, loan.RescheduledCount - 1);
     }
 
     public static Refusal? PauseFault(Loan loan, DelinquencyPause pause) => loan.Account?.Pauses.Contains(pause) == true

@@ -29,8 +29,11 @@ internal sealed record Collateral(CollateralAdded Added)
 
     public static Decision<ILoanEvent> Decide(Loan loan, ICollateralCommand command, EventMeta meta) => command switch
     {
-        AddCollateral add => AddFault(loan, add) is { } fault ? fault : Accept<ILoanEvent>(new CollateralAdded(
-            meta, loan.Key, loan.Collateral.Count + 1, add.Kind, add.Identifier, add.Value, add.ValuedOn, add.Cover)),
+        AddCollateral add =>
+            DraftFault(loan) ?? Add(loan, [new(add.Kind, add.Identifier, add.Value, add.ValuedOn, add.Cover)], meta),
+        ImportCollateral list when list.Known != loan.Collateral.Count =>
+            Refuse(Codes.Conflict, "The collateral of this loan has just changed. Send the list again."),
+        ImportCollateral list => Joining.LoanFault(loan.Status) ?? Add(loan, list.Items, meta),
         HandBackCollateral back => Find(loan, back.Number)?.In(loan).Status switch
         {
             null => NotFound,
@@ -44,6 +47,18 @@ internal sealed record Collateral(CollateralAdded Added)
         },
         _ => throw new UnreachableException(command.GetType().Name),
     };
+
+    /// <summary>Why an item cannot be proposed, perhaps in the place of another; null if it can.</summary>
+    public static Refusal? ProposalFault(Loan loan, NewCollateral item, int? replaces) =>
+        Joining.LoanFault(loan.Status) ?? ItemsFault(loan, [item])
+        ?? (replaces is { } number ? ReleaseFault(loan, number, proceeds: null) : null);
+
+    public static IEnumerable<ILoanEvent> Confirmed(Loan loan, LoanProposal proposal, EventMeta meta)
+    {
+        yield return AddedAs(loan, loan.Collateral.Count + 1, proposal.Correction!.Item!, meta);
+        if (proposal.Correction.Collateral is { } replaced)
+            yield return new CollateralReleased(meta, loan.Key, replaced, proposal.By, proposal.Reason, Proceeds: null);
+    }
 
     /// <summary>Why an item cannot be released, or be noted as sold for a payment; null if it can.</summary>
     public static Refusal? ReleaseFault(Loan loan, int number, PaymentKey? proceeds)
@@ -70,7 +85,11 @@ internal sealed record Collateral(CollateralAdded Added)
 
     public static Loan Apply(Loan loan, ICollateralEvent @event) => @event switch
     {
-        CollateralAdded added => loan with { Collateral = loan.Collateral.Add(new(added)) },
+        CollateralAdded added => Joining.Secured(loan) with
+        {
+            Collateral = loan.Collateral.Add(new(added)),
+            Proposal = loan.Proposal?.Correction?.Item?.Identifier == added.Identifier ? null : loan.Proposal,
+        },
         CollateralReleased released =>
             With(loan with { Proposal = null }, released.Number, item => item with { Release = released }),
         _ => With(loan, @event.Number,
@@ -92,18 +111,30 @@ internal sealed record Collateral(CollateralAdded Added)
         return new(Added.Number, Added.Kind, Added.Value, Added.ValuedOn, Added.Cover, status, proceeds);
     }
 
-    private static Refusal? AddFault(Loan loan, AddCollateral add)
+    private static Refusal? DraftFault(Loan loan)
     {
         if (loan.Application!.Security is null)
             return Refuse(Codes.IllegalState, "This loan's project does not ask for security.");
-        if (loan.Status != LoanStatus.Draft)
-            return Refuse(Codes.IllegalState, "Collateral can be added only until the loan is approved.");
+        return loan.Status == LoanStatus.Draft
+            ? null
+            : Refuse(Codes.IllegalState, "Collateral can be added only until the loan is approved.");
+    }
+
+    private static Decision<ILoanEvent> Add(Loan loan, ImmutableArray<NewCollateral> items, EventMeta meta) =>
+        ItemsFault(loan, items) ?? Accept<ILoanEvent>(
+            [.. items.Select((item, at) => AddedAs(loan, loan.Collateral.Count + at + 1, item, meta))]);
+
+    private static CollateralAdded AddedAs(Loan loan, int number, NewCollateral item, EventMeta meta) =>
+        new(meta, loan.Key, number, item.Kind, item.Identifier, item.Value, item.ValuedOn, item.Cover);
+
+    private static Refusal? ItemsFault(Loan loan, ImmutableArray<NewCollateral> items)
+    {
         var currency = loan.Contract!.Amount.Currency;
-        if (add.Value.Currency != currency || add.Value.MinorUnits is <= 0 or > MinorUnitsMax)
+        if (items.Any(item => item.Value.Currency != currency || item.Value.MinorUnits is <= 0 or > MinorUnitsMax))
             return Refusal.Invalid("value", $"Give what the item is worth in {currency.Code}, above zero.");
-        if (add.Cover < RateE4.Zero || add.Cover > RateE4.OneHundredPercent)
+        if (items.Any(item => item.Cover < RateE4.Zero || item.Cover > RateE4.OneHundredPercent))
             return Refusal.Invalid("cover", "Give a share from 0 to 100 percent.");
-        return loan.Collateral.Count < ItemsMax
+        return loan.Collateral.Count + items.Length <= ItemsMax
             ? null
             : Refuse(Codes.LimitExceeded, $"{ItemsMax} items were added to this loan. More are not possible.");
     }

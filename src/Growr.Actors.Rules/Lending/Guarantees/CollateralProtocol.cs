@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
@@ -55,6 +56,15 @@ public sealed record CollateralItem(
     int Number, CollateralKind Kind, Money Value, DateOnly ValuedOn, RateE4 Cover, CollateralStatus Status,
     Money? Proceeds);
 
+/// <summary>An item that is to secure a loan which is paid out.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Identifier">Its number or description.</param>
+/// <param name="Value">What it is worth.</param>
+/// <param name="ValuedOn">Day of that valuation.</param>
+/// <param name="Cover">The percentage of its value that counts as cover.</param>
+public sealed record NewCollateral(
+    CollateralKind Kind, string Identifier, Money Value, DateOnly ValuedOn, RateE4 Cover);
+
 /// <summary>How much of the running principal of a project is secured. A loan can count in both shares.</summary>
 /// <param name="GuaranteedPercent">The share that guarantors stand for, without those who are over 30 days late
 /// themselves. It is rounded down.</param>
@@ -82,6 +92,11 @@ public static class CollateralCommands
     public sealed record AddCollateral(
         EntityId EntityId, CommandId CommandId, ActorId By, CollateralKind Kind, string Identifier, Money Value,
         DateOnly ValuedOn, RateE4 Cover) : ICollateralCommand;
+
+    /// <summary>Those of a list that is approved as a whole. CONFLICT unless the loan has had so many items.</summary>
+    public sealed record ImportCollateral(
+        EntityId EntityId, CommandId CommandId, ActorId By, int Known, ImmutableArray<NewCollateral> Items)
+        : ICollateralCommand;
 
     /// <summary>For an item that is to be handed back, or for any item of a draft.</summary>
     public sealed record HandBackCollateral(EntityId EntityId, CommandId CommandId, ActorId By, int Number)

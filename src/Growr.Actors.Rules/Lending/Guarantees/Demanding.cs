@@ -69,7 +69,7 @@ public static class Demanding
     internal static IEnumerable<ILoanEvent> Revived(Loan loan, EventMeta meta) =>
         from guarantee in loan.Guarantees
         where guarantee.ReleasedByPlan is { } plan && plan == loan.Account!.NewPlan
-            && !loan.Guarantees.Exists(other => other.Named.Replaces == guarantee.Number && other.Base is not null)
+            && !Replacing.IsReplaced(loan, guarantee)
         select new GuaranteeRevived(meta, loan.Key, guarantee.Number);
 
     internal static Refusal? WriteOffFault(Loan loan, int number, Money amount)

@@ -23,6 +23,12 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
 
     /// <inheritdoc cref="Stake.Base"/>
     public Money? Base { get; private init; }
+
+    /// <inheritdoc cref="GuaranteeBegun.PaidEarlier"/>
+    public Money? PaidEarlier { get; private init; }
+
+    /// <summary>How many new plans the loan had when she joined it.</summary>
+    public int PlansBefore { get; private init; }
     public DateOnly? WarnedOn { get; private init; }
 
     /// <summary>The days on which she has learned that the loan is late.</summary>
@@ -57,7 +63,7 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     /// <summary>What was untold when the payout was reversed.</summary>
     private GuarantorNews? SuspendedNews { get; init; }
 
-    public bool WaitsToReplace => IsBeforePayout && Named.Replaces is not null && Base is null;
+    public bool WaitsToJoin => IsBeforePayout && CameLater && Base is null;
 
     public bool IsBeforePayout =>
         Status is GuaranteeStatus.Asked or GuaranteeStatus.Unconfirmed or GuaranteeStatus.Signed;
@@ -115,10 +121,13 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             ? loan.Guarantees.RemoveAll(known => known.Number == named.Number)
                 .Insert(named.Number - 1, new(named, loan.Contract!.Amount)
                 {
+                    Status = named.IsProposed ? GuaranteeStatus.Listed : GuaranteeStatus.Asked,
                     Notices = named.IsPledged ? [new(GuarantorNews.Pledged, named.Meta.At)] : [],
                 })
-            : loan.Guarantees.SetItem(@event.Number - 1, loan.Guarantees[@event.Number - 1].After(@event, loan)),
+            : loan.Guarantees.ConvertAll(one =>
+                one.Number == @event.Number ? one.After(@event, loan) : one.Beside(@event)),
         Proposal = @event is GuaranteeDemanded
+            || (@event is GuarantorAskedAgain && loan.Guarantees[@event.Number - 1].Status == GuaranteeStatus.Listed)
             || (@event is GuaranteeEnded && loan.Proposal?.Correction?.Guarantee == @event.Number)
                 ? null
                 : loan.Proposal,
@@ -137,8 +146,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
             : guarantee);
 
     // It stays true after her release, so that no other amount changes.
-    private bool IsCover => Named.Replaces is null
+    private bool IsCover => !CameLater
         && (Status == GuaranteeStatus.Signed || (Base is not null && Status != GuaranteeStatus.Withdrawn));
+
+    private bool CameLater => Named.Replaces is not null || Named.IsProposed;
 
     // Whoever is asked again gets a new paper.
     private Money Most => Status != GuaranteeStatus.Asked && GivenFor is { } signed ? signed : Named.Amount;
@@ -148,6 +159,11 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
     private bool HasEverPaid(Loan loan) => loan.Receipts.Values.Any(receipt => receipt.Payment.Guarantee == Number);
 
     private Money LeftIn(Loan loan) => Money.Max(loan.Account!.Zero, AmountIn(loan) - StakeIn(loan));
+
+    private Guarantee Beside(IGuaranteeEvent other) =>
+        other is GuaranteeBegun { PaidEarlier: not null } joined && Status == GuaranteeStatus.Running
+            ? this with { Base = Money.Max(Base!.Value, joined.Base) }
+            : this;
 
     private Guarantee After(IGuaranteeEvent @event, Loan loan) => @event switch
     {
@@ -174,6 +190,8 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         {
             Status = GuaranteeStatus.Running,
             Base = e.Base,
+            PaidEarlier = e.PaidEarlier,
+            PlansBefore = e.PaidEarlier is null ? 0 : loan.RescheduledCount,
             WarnedOn = null,
             ToldOn = [],
             Demands = [],
@@ -230,9 +248,10 @@ internal sealed record Guarantee(GuarantorNamed Named, Money NamedFor)
         };
     }
 
-    // A plan releases right after it has begun. Any other release has a proposal of its own, or follows a write-off.
+    // A plan releases right after it has begun. Any other release has a proposal, a successor or a write-off.
     private AccountFact.Rescheduled? ReleasingPlanOf(GuaranteeEnded end, Loan loan) =>
         end.Status == GuaranteeStatus.Released && loan.Proposal?.Correction?.Guarantee != Number
+        && !Replacing.IsReplaced(loan, this)
             ? loan.Account?.Facts.LastOrDefault() as AccountFact.Rescheduled
             : null;
 

@@ -82,8 +82,8 @@ internal static class GuaranteeConsequences
         var number = guarantee.Number;
         if (PaperGuarantors.IsVoid(loan, guarantee))
             return new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Withdrawn);
-        if (guarantee.WaitsToReplace)
-            return Replacing.Next(loan, guarantee, events.OfType<LoanRescheduled>().Any(), meta);
+        if (guarantee.WaitsToJoin)
+            return Joining.Next(loan, guarantee, events.Any(@event => @event is LoanRescheduled or PlanUndone), meta);
         if (guarantee.IsBeforePayout)
             return BeforePayout(loan, guarantee, meta);
         if (loan.Account is not { } account)
@@ -91,6 +91,9 @@ internal static class GuaranteeConsequences
         var isOwed = account.Sum(row => row.Outstanding).IsPositive;
         return guarantee.Status switch
         {
+            GuaranteeStatus.Running when Guaranteeing.Find(loan, guarantee.Named.Replaces)
+                is { Status: GuaranteeStatus.Running } earlier =>
+                new GuaranteeEnded(meta, loan.Key, earlier.Number, GuaranteeStatus.Released),
             GuaranteeStatus.Running when !isOwed => new GuaranteeEnded(meta, loan.Key, number, GuaranteeStatus.Ended),
             GuaranteeStatus.Running when loan.Offer?.Plan is { } plan && guarantee.AskedFor != plan.Number
                 && Guaranteeing.IsBound(guarantee, plan) =>
@@ -129,7 +132,7 @@ internal static class GuaranteeConsequences
     private static Money BaseOf(Loan loan, Guarantee guarantee) => Money.Max(
         guarantee.Base ?? loan.Contract!.Amount,
         loan.Guarantees.Where(other => other.Status is GuaranteeStatus.Signed or GuaranteeStatus.Running)
-            .Where(other => !other.WaitsToReplace)
+            .Where(other => !other.WaitsToJoin)
             .Aggregate(loan.Account!.Zero, (sum, other) => sum + other.AmountIn(loan)));
 
     // News that waits is not replaced by a reminder, unless it says less.

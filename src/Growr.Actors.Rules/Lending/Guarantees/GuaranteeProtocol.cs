@@ -29,7 +29,7 @@ public enum GuaranteeStatus
     /// <summary>It ended before the payout.</summary>
     Withdrawn,
 
-    /// <summary>An import says that it was signed on paper, and a second admin must confirm that.</summary>
+    /// <summary>An admin has proposed or imported it, and a second admin must confirm that.</summary>
     Listed,
 }
 
@@ -76,7 +76,11 @@ public sealed record UntoldNews(GuarantorNews News, DateTimeOffset At);
 /// <param name="Duration">Number of instalment periods.</param>
 /// <param name="EndsOn">Day of the last instalment. A later payout moves it.</param>
 /// <param name="Proposal">Number of the proposal of a new plan; null for the loan's first plan.</param>
-public sealed record GuaranteedPlan(Money LoanAmount, int Duration, DateOnly EndsOn, int? Proposal);
+public sealed record GuaranteedPlan(Money LoanAmount, int Duration, DateOnly EndsOn, int? Proposal)
+{
+    /// <summary>For a new guarantor of a late loan: what is late. Otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Overdue { get; init; }
+}
 
 /// <summary>A member's pledge, as one loan can use it.</summary>
 /// <param name="Guarantor">The member, sealed.</param>
@@ -102,6 +106,9 @@ public static class GuaranteeCommands
     {
         /// <summary>After the payout: the number of the guarantee whose place it takes.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int? Replaces { get; init; }
+
+        /// <summary>With a reason it is a proposal, and she is asked once that is confirmed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reason { get; init; }
 
         IEntityCommand IEntityCommand.AsMeant => this with { Guarantor = null };
     }
@@ -145,6 +152,11 @@ public static class GuaranteeCommands
         EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, ImmutableArray<PaperGuarantor> Guarantors)
         : IGuaranteeCommand;
 
+    /// <summary>Those of a list that is approved as a whole. CONFLICT unless the loan has so many guarantees.</summary>
+    public sealed record ImportGuarantors(
+        EntityId EntityId, CommandId CommandId, ActorId By, int Known, ImmutableArray<PaperGuarantor> Guarantors)
+        : IGuaranteeCommand;
+
     /// <summary>Whether she is over 30 days late with a loan or a demand. Books cannot find that out.</summary>
     public sealed record NoteGuarantorLate(EntityId EntityId, CommandId CommandId, ActorId By, int Number, bool IsLate)
         : IGuaranteeCommand;
@@ -177,9 +189,12 @@ public static class GuaranteeEvents
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsPledged { get; init; }
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Replaces { get; init; }
+
+        /// <summary>The loan is paid out, and a second admin must confirm that she is asked.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsProposed { get; init; }
     }
 
-    /// <summary>Her signature does not cover the offer, or the new plan of this proposal.</summary>
+    /// <summary>No signature of hers covers the offer, the running loan, or the new plan of this proposal.</summary>
     public sealed record GuarantorAskedAgain(EventMeta Meta, LoanKey LoanKey, int Number, int? Proposal)
         : IGuaranteeEvent;
 
@@ -198,6 +213,11 @@ public static class GuaranteeEvents
     {
         /// <summary>The payout is entered again, so her notices and demands stay.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsResumed { get; init; }
+
+        /// <summary>
+        /// Only if she joins a running loan: what guarantors had paid until then. Smaller bases then rise to hers.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? PaidEarlier { get; init; }
     }
 
     public sealed record GuarantorWarned(EventMeta Meta, LoanKey LoanKey, int Number, DateOnly On) : IGuaranteeEvent;
@@ -248,6 +268,9 @@ public sealed record SecurityView(ImmutableArray<GuaranteeView> Guarantees, Refu
 {
     /// <summary>The sealed identifiers of all collateral that was added, in the order of its numbers.</summary>
     public ImmutableArray<string> Identifiers { get; init; } = [];
+
+    /// <summary>Why no list can add guarantors who have signed on paper; null if one can.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Refusal? PaperObstacle { get; init; }
 }
 
 /// <summary>One guarantee on a day.</summary>
@@ -293,6 +316,9 @@ public sealed record GuaranteeView(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsPledged { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public int? Replaces { get; init; }
+
+    /// <inheritdoc cref="GuaranteeEvents.GuarantorNamed.IsProposed"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsProposed { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CanBeReplaced { get; init; }
 

@@ -26,6 +26,7 @@ public static class GuaranteeViews
             Room = guarantee.RoomIn(loan),
             IsPledged = guarantee.Named.IsPledged,
             Replaces = guarantee.Named.Replaces,
+            IsProposed = guarantee.Named.IsProposed,
             CanBeWithdrawn = Guaranteeing.CanBeWithdrawn(loan, guarantee),
             CanBeReplaced = Replacing.Fault(loan, guarantee) is null,
             IsGivingUp = guarantee.GivenUp == figures.Claim && figures.Refund.IsZero,
@@ -33,6 +34,7 @@ public static class GuaranteeViews
         return new([.. guarantees], Guaranteeing.Shortfall(loan), Demanding.Fault(loan, on))
         {
             Identifiers = [.. loan.Collateral.Select(item => item.Added.Identifier)],
+            PaperObstacle = PaperGuarantors.Fault(loan),
         };
     }
 
@@ -128,7 +130,7 @@ public static class GuaranteeViews
             var unearned = UnearnedRefunds.Of(account, guarantee.Number).Asked;
             var oldest = due.IsPositive ? unpaid[0] : unearned.IsPositive ? RefundDemand(loan, guarantee) : null;
             var amount = guarantee.AmountIn(loan);
-            var exposure = guarantee.WaitsToReplace ? amount : Money.Max(exposures[at], late) + unearned;
+            var exposure = guarantee.WaitsToJoin ? amount : Money.Max(exposures[at], late) + unearned;
             return new(amount, exposure, late, due + unearned, oldest?.On, guarantee.PaidIn(loan), claims[at].Open,
                 refunds[at])
             {
@@ -143,7 +145,8 @@ public static class GuaranteeViews
 
     internal static ImmutableList<Stake> StakesOf(Loan loan) => loan.Guarantees.ConvertAll(guarantee => new Stake(
         guarantee.Status == GuaranteeStatus.Running ? guarantee.AmountIn(loan) : loan.Account!.Zero,
-        guarantee.Base ?? loan.Account!.Zero, guarantee.StakeIn(loan), Replacing.PaidBefore(loan, guarantee)));
+        guarantee.Base ?? loan.Account!.Zero, guarantee.StakeIn(loan),
+        Money.Max(Replacing.PaidBefore(loan, guarantee), Joining.ShareOfEarlier(loan, guarantee))));
 
     /// <summary>She owes a refund back since her last demand, or if she had paid unasked, since that refund.</summary>
     private static Demand RefundDemand(Loan loan, Guarantee guarantee) => guarantee.Demands.LastOrDefault() ?? new(

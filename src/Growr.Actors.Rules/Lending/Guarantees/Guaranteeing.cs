@@ -27,7 +27,8 @@ public static class Guaranteeing
         {
             NameGuarantor { Replaces: { } number } name => With(number, earlier =>
                 Replacing.Fault(loan, earlier) ?? Name(loan, name, earlier.AmountIn(loan), meta)),
-            NameGuarantor name => NamingFault(loan) ?? Name(loan, name, loan.Contract!.Amount, meta),
+            NameGuarantor name => (name.Reason is null ? NamingFault(loan) : Joining.LoanFault(loan.Status))
+                ?? Name(loan, name, loan.Contract!.Amount, meta),
             TakePledges take => NamingFault(loan) ?? Pledging.Take(loan, take.Pledges, meta),
             SignGuarantee sign => With(sign.Number, guarantee => Sign(loan, guarantee, sign, meta)),
             ConfirmGuarantee { Claim: { } claim } confirm => With(confirm.Number, guarantee =>
@@ -36,6 +37,7 @@ public static class Guaranteeing
             WithdrawGuarantee withdraw => With(withdraw.Number, guarantee => Withdraw(loan, guarantee, meta)),
             NoteGuarantorTold told => With(told.Number, guarantee => NoteTold(loan, guarantee, told, meta)),
             ListPaperGuarantors list => PaperGuarantors.List(loan, list, meta),
+            ImportGuarantors import => PaperGuarantors.Import(loan, import, meta),
             NoteGuarantorLate note => With(note.Number, guarantee => guarantee.IsLate != note.IsLate
                 ? Accept<ILoanEvent>(new GuarantorLateNoted(meta, loan.Key, note.Number, note.IsLate))
                 : AlreadyDone<ILoanEvent>()),
@@ -75,7 +77,9 @@ public static class Guaranteeing
     {
         var contract = loan.Contract!;
         if (guarantee.Status == GuaranteeStatus.Asked)
-            return PlanOf(loan);
+            return loan.Account is { } account && GuaranteedDebt.Of(account).Overdue is { IsPositive: true } overdue
+                ? PlanOf(loan) with { Overdue = overdue }
+                : PlanOf(loan);
         if (loan.Offer is not var (plan, untilOn) || !IsBound(guarantee, plan)
             || guarantee.Signature?.Plan.Proposal == plan.Number)
             return guarantee is { IsOnPaper: true, Status: GuaranteeStatus.Running } && loan.Offer is null
@@ -113,11 +117,13 @@ public static class Guaranteeing
     {
         if (name.Amount.Currency != most.Currency || !name.Amount.IsPositive || name.Amount > most)
             return Refusal.Invalid("amount", $"Give an amount above zero, up to {most}.");
+        if (loan.Guarantees.Count >= NamedMax)
+            return Refuse(Codes.LimitExceeded,
+                $"{NamedMax} guarantors were named for this loan. More are not possible.");
         var named =
             new GuarantorNamed(meta, loan.Key, loan.Guarantees.Count + 1, name.Guarantor, name.Hint, name.Amount);
-        return loan.Guarantees.Count < NamedMax
-            ? Accept<ILoanEvent>(named with { Replaces = name.Replaces })
-            : Refuse(Codes.LimitExceeded, $"{NamedMax} guarantors were named for this loan. More are not possible.");
+        named = named with { Replaces = name.Replaces };
+        return name.Reason is { } reason ? Joining.Propose(loan, named, reason, meta) : Accept<ILoanEvent>(named);
     }
 
     private static Decision<ILoanEvent> Sign(Loan loan, Guarantee guarantee, SignGuarantee sign, EventMeta meta)
@@ -126,8 +132,11 @@ public static class Guaranteeing
             return Refuse(Codes.IllegalState, "This guarantee does not wait for a signature.");
         if (plan.Proposal is null && !IsOpen(loan, guarantee) && !guarantee.IsOnPaper)
             return TooLate;
-        if (guarantee.WaitsToReplace && Replacing.LoanFault(loan) is { } late)
-            return late;
+        if (guarantee.WaitsToJoin && Joining.LoanFault(loan.Status) is { } over)
+            return over;
+        // Her paper has today's arrears, which can be more than those of the loan's last event.
+        if (guarantee.WaitsToJoin && sign.Plan?.Overdue is { } read && !(plan.Overdue > read))
+            plan = plan with { Overdue = read };
         if (plan != sign.Plan || !Agreeing.IsHash(sign.ContractHash))
             return NotCurrent;
         var amount = guarantee.AmountIn(loan);
@@ -176,7 +185,7 @@ public static class Guaranteeing
             _ => Accept<ILoanEvent>(new ClaimEnded(meta, loan.Key, guarantee.Number, amount)),
         };
 
-    private static bool IsOpen(Loan loan, Guarantee guarantee) => guarantee.WaitsToReplace || IsBeforePayout(loan);
+    private static bool IsOpen(Loan loan, Guarantee guarantee) => guarantee.WaitsToJoin || IsBeforePayout(loan);
 
     // After a payout that was only entered wrongly, the borrower has the money.
     private static bool IsBeforePayout(Loan loan) =>

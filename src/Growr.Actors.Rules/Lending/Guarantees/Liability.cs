@@ -81,7 +81,7 @@ public static class Liability
 /// <param name="Amount">The most that a guarantor pays in all; zero once she is free.</param>
 /// <param name="Base">Her share is her amount divided by this.</param>
 /// <param name="Paid">Her payments, whatever she has got back.</param>
-/// <param name="PaidBefore">The payments of those whom she has replaced.</param>
+/// <param name="PaidBefore">What counts as paid in her place before she came.</param>
 public readonly record struct Stake(Money Amount, Money Base, Money Paid, Money? PaidBefore = null);
 
 /// <param name="Paid">A guarantor's payments, without what she has forgiven.</param>

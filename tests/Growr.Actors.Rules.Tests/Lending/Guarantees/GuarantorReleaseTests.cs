@@ -36,7 +36,7 @@ public sealed class GuarantorReleaseTests
     {
         _loan.Agree(CheaperPlan with { Released = [Amina] }).Do(_loan.Name("30000") with { Replaces = Amina });
         if (hasSigned)
-            _loan.Do(_loan.Sign(Chebet));
+            _loan.Do(_loan.Sign(Chebet)).Agree(_loan.Release(Chebet));
         Assert.Equal(status, _loan.Agree(UndoPlan)[Amina].Status);
     }
 

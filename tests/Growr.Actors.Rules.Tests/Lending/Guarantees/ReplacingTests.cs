@@ -44,12 +44,12 @@ public sealed class ReplacingTests
     }
 
     [Fact]
-    public void Nobody_is_named_or_signs_while_the_loan_is_late()
+    public void Nobody_signs_for_arrears_that_she_has_not_read()
     {
         var loan = Running();
-        loan.Do(Name(loan)).Until(new(2026, 2, 17));
-        Assert.Contains("nothing is late", loan.Refusal(loan.Sign(Chebet)));
-        Assert.Contains("nothing is late", loan.Refusal(Name(loan, "100") with { Replaces = Beth }));
+        var read = loan.Do(Name(loan)).Sign(Chebet);
+        Assert.Contains("has changed", loan.Until(new(2026, 2, 17)).Refusal(read));
+        Assert.Equal(GuaranteeStatus.Signed, loan.Do(loan.Sign(Chebet))[Chebet].Status);
     }
 
     [Fact]
