@@ -22,8 +22,14 @@ internal sealed record AddCollateral(
     LoanKey LoanKey, CollateralKind Kind, string Identifier, Money Value, DateOnly ValuedOn, RateE4 Cover,
     bool IsAnotherItem = false) : Command<LoanView>
 {
-    protected override async Task<LoanView> RunAsync(Call call)
+    protected override Task<LoanView> RunAsync(Call call) => PledgeAsync(call, replaces: null, box =>
+        call.ChangeAsync(new CollateralCommands.AddCollateral(
+            call.IdOf(LoanKey), call.Command, call.User, Kind, box, Value, ValuedOn, Cover)));
+
+    /// <summary>Checks and registers the item, and then gives its sealed identifier to the loan.</summary>
+    internal async Task<LoanView> PledgeAsync(Call call, int? replaces, Func<string, Task<LoanView>> send)
     {
+        var replaced = replaces is { } old ? new LoanItem(LoanKey, old) : null;
         var loan = await call.LoanAsync(LoanKey);
         var today = await call.TodayAsync();
         if (ValuedOn > today)
@@ -33,15 +39,14 @@ internal sealed record AddCollateral(
         var borrower = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) ?? throw Borrowers.Erased;
         var register = call.Get<CollateralRegister>();
         var hash = register.HashOf(call.Tenant, identifier);
-        // Under this lock, two loans cannot both get the item.
-        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value, $"collateral/{call.Tenant}"], async () =>
+        string[] locks = [borrower.Id.Value, CollateralRegister.LockOf(call.Tenant)];
+        return await call.Get<ApplicantLocks>().RunAsync(locks, async () =>
         {
             if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
                 await RequireFreeAsync();
             var box = await call.ReasonAsync(LoanKey, identifier);
             await register.NoteAsync(new(hash, borrower.Id.Value, call.Tenant.Value, box));
-            return await call.ChangeAsync(new CollateralCommands.AddCollateral(
-                call.IdOf(LoanKey), call.Command, call.User, Kind, box, Value, ValuedOn, Cover));
+            return await send(box);
         });
 
         async Task RequireFreeAsync()
@@ -50,8 +55,8 @@ internal sealed record AddCollateral(
                 throw new RefusedError(Codes.Duplicate,
                     "This item already secures a loan. If it is another one, give a number that tells them apart.",
                     "identifier");
-            if (IsAnotherItem
-                || await call.Get<AlikeCollateral>().FindAsync(call.Tenant, identifier) is not [var alike, ..])
+            if (IsAnotherItem || (await call.Get<AlikeCollateral>().FindAsync(call.Tenant, identifier))
+                .Find(held => held.Item != replaced) is not { } alike)
                 return;
             var number = await call.Get<BorrowerTexts>().NumberAsync(await call.LoanAsync(alike.Item.Loan));
             throw new RefusedError(Codes.Duplicate,
@@ -64,7 +69,7 @@ internal sealed record AddCollateral(
         {
             foreach (var pledger in (await register.PledgersAsync(hash)).Union([borrower.Id]))
                 foreach (var (other, status) in await CollateralShown.UsesAsync(call, pledger, identifier))
-                    if ((status == CollateralStatus.Pledged && other != loan.Settles?.LoanKey)
+                    if ((status == CollateralStatus.Pledged && other.Loan != loan.Settles?.LoanKey && other != replaced)
                         || (status == CollateralStatus.ToHandBack && pledger != borrower.Id))
                         return true;
             return false;

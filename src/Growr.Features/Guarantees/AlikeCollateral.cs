@@ -19,6 +19,10 @@ internal sealed class AlikeCollateral(
         return held.FindAll(one => AreAlike(one.Number, number));
     }
 
+    /// <summary>All items that the office holds.</summary>
+    public async Task<List<HeldItem>> AllAsync(TenantId tenant) =>
+        await HeldAsync(tenant, (await register.NumbersAsync(tenant)).Select(one => one.Pledger));
+
     /// <summary>Notes all pairs of pledged items, so that the inbox need not open every number.</summary>
     public async Task NotePairsAsync(TenantId tenant, DateTimeOffset now)
     {
@@ -42,7 +46,8 @@ internal sealed class AlikeCollateral(
 
     public Task ForgetAsync(TenantId tenant, ItemPair pair) => store.DoAsync(db => MarkOf(pair).ClearAsync(db, tenant));
 
-    private static bool AreAlike(string one, string other) => one != other && one != "" && other != ""
+    /// <summary>For bare numbers.</summary>
+    public static bool AreAlike(string one, string other) => one != other && one != "" && other != ""
         && (one.Contains(other, StringComparison.Ordinal) || other.Contains(one, StringComparison.Ordinal));
 
     private async Task<List<HeldItem>> HeldAsync(TenantId tenant, IEnumerable<ActorId> pledgers)
@@ -50,9 +55,9 @@ internal sealed class AlikeCollateral(
         var held = new List<HeldItem>();
         foreach (var pledger in pledgers.Distinct())
             foreach (var loan in await lookup.LoansOfAsync(tenant, pledger))
-                foreach (var (item, identifier) in await CollateralShown.OpenAsync(guarantors, texts, loan))
+                foreach (var (item, identifier) in await CollateralShown.TakenAsync(guarantors, texts, loan))
                     if (item.Status is CollateralStatus.Pledged or CollateralStatus.ToHandBack)
-                        held.Add(new(new(loan.Key, item.Number), CollateralRegister.Bare(identifier),
+                        held.Add(new(new(loan.Key, item.Number), pledger, identifier ?? "",
                             item.Status == CollateralStatus.Pledged));
         return held;
     }
@@ -66,8 +71,10 @@ internal sealed class AlikeCollateral(
     private static readonly Mark<DateTimeOffset> Pairs = Mark.Instant("alike collateral ");
 }
 
-internal sealed record HeldItem(LoanItem Item, string Number, bool IsPledged)
+internal sealed record HeldItem(LoanItem Item, ActorId Pledger, string Identifier, bool IsPledged)
 {
+    public string Number { get; } = CollateralRegister.Bare(Identifier);
+
     public override string ToString() => $"{Item}";
 }
 

@@ -15,6 +15,9 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys, 
     public static string Bare(string? identifier) =>
         string.Concat((identifier ?? "").Where(char.IsLetterOrDigit)).ToUpperInvariant();
 
+    /// <summary>Under this key of <see cref="ApplicantLocks"/>, two loans cannot both get an item.</summary>
+    public static string LockOf(TenantId tenant) => $"collateral/{tenant}";
+
     public string HashOf(TenantId tenant, string identifier) => HashOf(keys.Of(tenant), tenant, identifier);
 
     public async Task<IEnumerable<ActorId>> PledgersAsync(string hash) =>

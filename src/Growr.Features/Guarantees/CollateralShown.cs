@@ -32,15 +32,26 @@ internal sealed record CollateralShown(LoanKey LoanKey, CollateralItem Item, str
     }
 
     /// <summary>The loans of a borrower that have an item, and where it stands in each.</summary>
-    public static async Task<List<(LoanKey Loan, CollateralStatus Status)>> UsesAsync(
+    public static async Task<List<(LoanItem Item, CollateralStatus Status)>> UsesAsync(
         Call call, ActorId borrower, string identifier)
     {
-        var uses = new List<(LoanKey, CollateralStatus)>();
+        var uses = new List<(LoanItem, CollateralStatus)>();
         foreach (var loan in await call.Get<LoanLookup>().LoansOfAsync(call.Tenant, borrower))
-            foreach (var (item, other) in await OpenAsync(call, loan))
+            foreach (var (item, other) in await TakenAsync(call.Get<Guarantors>(), call.Get<BorrowerTexts>(), loan))
                 if (other is not null && Reference.IsSame(other, identifier))
-                    uses.Add((loan.Key, item.Status));
+                    uses.Add((new(loan.Key, item.Number), item.Status));
         return uses;
+    }
+
+    /// <summary>The items of a loan, and under the number 0 a proposed one, which no other loan may take.</summary>
+    public static async Task<(CollateralItem, string?)[]> TakenAsync(
+        Guarantors guarantors, BorrowerTexts texts, LoanView loan)
+    {
+        var items = await OpenAsync(guarantors, texts, loan);
+        if (loan.Proposal?.Correction?.Item is not var (kind, box, value, valuedOn, cover))
+            return items;
+        var proposed = new CollateralItem(0, kind, value, valuedOn, cover, CollateralStatus.Pledged, Proceeds: null);
+        return [.. items, (proposed, await texts.OpenedAsync(loan.OrganizationId, box))];
     }
 
     /// <summary>The items of a loan with their identifiers.</summary>

@@ -12,6 +12,9 @@ internal sealed class GuaranteePaper
 {
     public const string Template = "growr-guarantee/1", PledgeTemplate = "growr-pledge/1";
 
+    /// <summary>With the sentences for a guarantor whom admins have proposed, or who joins a late loan.</summary>
+    private const string JoiningTemplate = "growr-guarantee/2";
+
     private readonly AgreementLanguage _language;
     private readonly PdfDocument _pdf;
 
@@ -56,9 +59,15 @@ internal sealed class GuaranteePaper
         else if (guarantee.IsOnPaper)
             pdf.Paragraph(language.Say("The loan is paid out, and you have guaranteed it on paper. If you sign, you "
                 + "confirm that, and you cannot withdraw."));
+        else if (guarantee.IsProposed)
+            pdf.Paragraph(language.Say("The loan is paid out. Your guarantee begins as soon as your signature counts, "
+                + "and you cannot withdraw after that."));
         else if (guarantee.Replaces is not null)
             pdf.Paragraph(language.Say("The loan is paid out, and you take the place of another guarantor. You can "
                 + "withdraw until we have released that guarantor."));
+        if (plan.Overdue is { } overdue)
+            pdf.Paragraph(language.Say($"The borrower is late with {language.Text(overdue)} today. Your guarantee "
+                + $"holds for that too."));
         pdf.Heading(language.Say("The main facts"));
         pdf.Row(language.Say("You pay at most"), most);
         pdf.Row(language.Say("Amount of the loan"), language.Text(plan.LoanAmount));
@@ -67,7 +76,8 @@ internal sealed class GuaranteePaper
             : language.Day(plan.EndsOn));
         paper.AddTerms(call, signer);
         pdf.Row(language.Say("Loan number"), $"{loan.Key} / {guarantee.Number} / {plan.Proposal ?? 0}");
-        return paper.Finish(language.Say("Guarantee"), Template, loan.AppliedOn);
+        var isJoining = plan.Proposal is null && (guarantee.IsProposed || plan.Overdue is not null);
+        return paper.Finish(language.Say("Guarantee"), isJoining ? JoiningTemplate : Template, loan.AppliedOn);
     }
 
     public static SignableDocument OfPledge(

@@ -46,13 +46,13 @@ internal sealed record GuaranteeShown(
     /// <summary>True if it was taken from the guarantor's pledge for a group.</summary>
     public bool IsPledged { get; init; }
 
-    /// <summary>Number of the guarantee whose place it takes; null if it was named before the payout.</summary>
+    /// <summary>Number of the guarantee whose place it takes; null if it replaces none.</summary>
     public int? Replaces { get; init; }
 
     /// <summary>True if `withdrawGuarantee` is still possible.</summary>
     public bool CanBeWithdrawn { get; init; }
 
-    /// <summary>True if `nameGuarantor` can name somebody in its place.</summary>
+    /// <summary>True if `proposeGuarantor` or `nameGuarantor` can name somebody in its place.</summary>
     public bool CanBeReplaced { get; init; }
 
     /// <summary>True if a card has given up the claim, and that waits for `confirmGuarantee`.</summary>

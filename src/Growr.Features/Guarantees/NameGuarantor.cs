@@ -13,25 +13,32 @@ namespace Growr.Features.Guarantees;
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Phone">The guarantor's phone or card number.</param>
 /// <param name="Amount">The most that the guarantor is to pay, up to the loan's amount.</param>
-/// <param name="Replaces">After the payout, while nothing is late: number of the guarantee whose place it takes, with
-/// at most its amount. It begins once it is signed and that one is released.</param>
+/// <param name="Replaces">After the payout: number of the guarantee whose place it takes, with at most its amount. It
+/// begins once it is signed and that one is released.</param>
 [Needs(Act.ApplyForLoans), OnRepeat(Repeat.RunAgain)]
 internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount, int? Replaces = null)
     : Command<LoanSecurity>
 {
-    protected override async Task<LoanSecurity> RunAsync(Call call)
+    protected override async Task<LoanSecurity> RunAsync(Call call) =>
+        await LoanSecurity.OfAsync(call, await NameAsync(call, reason: null));
+
+    /// <summary>With its sealed reason it is an admin's proposal, who may know that a number is no member's.</summary>
+    internal async Task<LoanView> NameAsync(Call call, string? reason)
     {
         var loan = await call.LoanAsync(LoanKey);
         var contact = await call.Get<UserAccounts>().KnownAsync(Phone, call.Node.CountryOf(call.Tenant))
             ?? throw RefusedError.Invalid("phone", "Give the guarantor's phone or card number.");
         var hint = contact.Value[^3..];
         var member = await call.Get<UserAccounts>().FindAsync(call.Tenant, contact);
-        if (!await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command))
+        var isNew = !await call.Node.Entities.HasDone(call.IdOf(LoanKey), call.Command);
+        if (isNew)
             await RequireNewAsync(call, member, hint);
-        var guarantor = loan.Security is null ? null : await NoteAsync(call, loan, member);
+        var guarantor = loan.Security is null && reason is null ? null : await NoteAsync(call, loan, member);
+        if (isNew && reason is not null && guarantor is null)
+            throw RefusedError.Invalid("phone", "No member who can guarantee a loan has this number.");
         var name = new GuaranteeCommands.NameGuarantor(
             call.IdOf(LoanKey), call.Command, call.ActorAs(loan.UserDid), guarantor, hint, Amount);
-        return await LoanSecurity.OfAsync(call, await call.ChangeAsync(name with { Replaces = Replaces }));
+        return await call.ChangeAsync(name with { Replaces = Replaces, Reason = reason });
     }
 
     // Before a signature only the digits are compared, so that the answer is the same for a stranger's number.
@@ -43,8 +50,8 @@ internal sealed record NameGuarantor(LoanKey LoanKey, string Phone, Money Amount
         if (open.Exists(known => known is { Status: GuaranteeStatus.Asked, ContractHash: null } && known.Hint == hint))
             throw Twice(new Refusal(Codes.Duplicate,
                 $"A number that ends in {hint} is asked already. Let it sign, or remove it first."));
-        if (member is not null
-            && open.Exists(known => known.ContractHash is not null && guarantors.IdOf(call.Tenant, known) == member.Id))
+        if (member is not null && open.Exists(known =>
+            (known.ContractHash is not null || known.IsOnPaper) && guarantors.IdOf(call.Tenant, known) == member.Id))
             throw Twice(new Refusal(Codes.Duplicate, "This member guarantees this loan already. Ask another one."));
 
         static RefusedError Twice(Refusal refusal) => new(refusal with { Field = "phone" });

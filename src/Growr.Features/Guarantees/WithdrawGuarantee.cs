@@ -5,8 +5,8 @@ using Growr.Features.Loans;
 namespace Growr.Features.Guarantees;
 
 /// <summary>
-/// Refuses or ends a guarantee until the payout is ordered: as its guarantor, as the borrower, or for the borrower.
-/// If the guarantee `isGivingUp`, it only takes that back.
+/// Refuses or ends a guarantee until the payout is ordered, or a later one until it begins: as its guarantor, as the
+/// borrower, or for the borrower. If the guarantee `isGivingUp`, it only takes that back.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Number">Number of the guarantee.</param>

@@ -45,13 +45,17 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
         return new(found.DistinctBy(person => person.Id), lender.Country);
     }
 
-    public (PersonEntry? Borrower, ImportFault? Fault) Find(ListRow row)
+    public (PersonEntry? Borrower, ImportFault? Fault) Find(ListRow row) =>
+        Find(Cell.Of(row, "member"), row["phone"], MemberList.NameOf(row));
+
+    /// <summary>The same for any person of a row. Empty values are left aside.</summary>
+    public (PersonEntry? Borrower, ImportFault? Fault) Find(Cell member, string phone, string name)
     {
         _byNumber ??= _members.ToLookup(person => MemberImports.Canonical(person.Number ?? ""));
         _byPhone ??= _members.ToLookup(person => person.Contact);
         _byName ??= _members.ToLookup(person => NameKey(person.Name));
-        var (number, phone, name) = (row["member"], row["phone"], MemberList.NameOf(row));
-        if (Cell.Of(row, "member").DecimalsFault is { } spoilt)
+        var number = member.Value;
+        if (member.DecimalsFault is { } spoilt)
             return (null, spoilt);
         if (MemberImports.Canonical(number) is { Length: > 0 } canonical)
             return _byNumber[canonical].ToList() is [var one]

@@ -94,6 +94,11 @@ public sealed record ImportAnswer(
             Reason = repayment.Reason?.In(language),
             Warning = repayment.Warning is null ? null : language.Say(repayment.Warning),
         },
+        SecurityImportRow security => security with
+        {
+            Reason = security.Reason?.In(language),
+            Warning = security.Warning is null ? null : language.Say(security.Warning),
+        },
         _ => row,
     };
 

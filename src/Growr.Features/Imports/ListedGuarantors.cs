@@ -96,7 +96,7 @@ internal sealed partial class ListedGuarantors(
                 + $"them, write each like \"M-102: 3000\"."
             : null;
 
-    private static bool IsAbout(string heading) => Guarantor().IsMatch(TypedText.WithoutAccents(heading));
+    public static bool IsAbout(string heading) => Guarantor().IsMatch(TypedText.WithoutAccents(heading));
 
     private static bool IsTaken(ReadRow row) =>
         row.Shown.Outcome is LoanOutcomeOfImport.New or LoanOutcomeOfImport.Known;

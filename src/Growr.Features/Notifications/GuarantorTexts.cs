@@ -121,7 +121,7 @@ internal sealed class GuarantorTexts(GrowrNode node, Outbox outbox, LoanLookup l
         happened switch
         {
             _ when guarantee.Status == GuaranteeStatus.Released => null,
-            GuarantorNamed or GuarantorAskedAgain when guarantee.Status == GuaranteeStatus.Asked
+            GuarantorNamed { IsProposed: false } or GuarantorAskedAgain when guarantee.Status == GuaranteeStatus.Asked
                 && ((IGuaranteeEvent)happened).Number == guarantee.Number =>
                 ("sms.guarantee.asked", loan.ContractAmount, null),
             RepaymentRegistered paid when paid.Guarantee == guarantee.Number => Receipt(paid.Amount, paid.Allocation),

@@ -60,12 +60,16 @@ internal sealed class LinkedFields(RecordTypes types)
             context.Source is LoanView { Reference: { } number } loan
                 ? await context.Gate.Get<BorrowerTexts>().ShownAsync(loan, number)
                 : null);
-        types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
+        OpenText<LoanProposal>("reason", proposal => proposal.Reason);
+        OpenText<NewCollateral>("identifier", item => item.Identifier);
+    }
+
+    private void OpenText<T>(string field, Func<T, string> box) =>
+        types.Object<T>().Fields.Find(field)!.Resolver = new FuncFieldResolver<string?>(async context =>
             context.Request.Caller.KnowsPeople
                 ? await context.Gate.Get<BorrowerTexts>().OpenedAsync(
-                    context.Request.Caller.Tenant, ((LoanProposal)context.Source!).Reason) ?? ""
+                    context.Request.Caller.Tenant, box((T)context.Source!)) ?? ""
                 : "");
-    }
 
     /// <summary>Where money is sent is encrypted in the record, and decrypted only for those who ask for it.</summary>
     private void Open<T>(Func<T, string?> target) =>

@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Growr.Web.Endpoints;
 
 /// <summary>
-/// POST /imports/members, /imports/loans and /imports/repayments take a spreadsheet, as the body or as the file of a
-/// form. They tell what would become of each row: only dryRun=false takes them.
+/// The routes below /imports take a spreadsheet by POST, as the body or as the file of a form. They tell what would
+/// become of each row: only dryRun=false takes them.
 /// </summary>
 internal sealed class ImportEndpoint(
     MemberImport members, LoanImport loans, RepaymentImport repayments, Gate gate, CallerReader callers,
@@ -17,6 +17,10 @@ internal sealed class ImportEndpoint(
         At(MembersPath, MemberImport.Use, (call, file, form, _) =>
             members.RunAsync(call.Caller, call.Scope, file, form)),
         At(LoansPath, LoanImport.Use, (call, file, form, _) => loans.RunAsync(call.Caller, file, form)),
+        At("/imports/guarantors", GuarantorImport.Use, (call, file, form, _) =>
+            call.Get<GuarantorImport>().RunAsync(call, file, form)),
+        At("/imports/collateral", CollateralImport.Use, (call, file, form, _) =>
+            call.Get<CollateralImport>().RunAsync(call, file, form)),
         At(RepaymentsPath, RepaymentImport.Use, (call, file, form, fields) =>
             repayments.RunAsync(call, file, form, ListedTransfer.Of(fields, call.Organization.Currency))),
     ];

@@ -21,6 +21,14 @@ internal static class GuaranteeWords
         public bool MustSignAgain() => given is { Status: GuaranteeStatus.Asked, HasPaper: true };
     }
 
+    /// <summary>Whether a further guarantor or item can be proposed now.</summary>
+    public static bool TakesSecurity(this LoanView loan) =>
+        loan is { Proposal: null, PlanOffer: null } && Joining.LoanFault(loan.Status) is null;
+
+    public static string Of(Words T, NewCollateral item, string? identifier) =>
+        T["{0}: {1}, valued on {2}. {3} of its value counts as cover.", T.Name(item.Kind), identifier, item.ValuedOn,
+            T.Of(item.Cover)];
+
     public static string NameOf(GuaranteeShown given) => given.Guarantor?.Name ?? $"…{given.Hint}";
 
     public static string Of(Words T, GuaranteeShown given) => given.Status switch
@@ -34,6 +42,7 @@ internal static class GuaranteeWords
         GuaranteeStatus.Running => T["The guarantee is in force."],
         GuaranteeStatus.Ended => T["The guarantee has ended."],
         GuaranteeStatus.Released => T["The guarantor is released."],
+        GuaranteeStatus.Listed when !given.IsOnPaper => T["Proposed, and not confirmed by a second admin yet"],
         GuaranteeStatus.Listed => T["Imported, and not confirmed by a second admin yet"],
         GuaranteeStatus.Withdrawn => T["The guarantee is withdrawn."],
         _ => throw new UnreachableException($"{given.Status}"),
@@ -82,10 +91,14 @@ internal static class GuaranteeWords
     /// <summary>What a proposal means for the guarantors, one sentence for each whom it concerns.</summary>
     public static async Task<List<string>> OfProposalAsync(Visit visit, LoanView loan, LoanProposal proposal)
     {
+        var T = visit.Words;
+        if (proposal.Correction?.Item is { } item)
+            return [Of(T, item, await visit.ReasonAsync(item.Identifier))];
         if (loan.Security is null)
             return [];
-        var T = visit.Words;
         var all = (await visit.AskAsync(new GetLoanSecurity(loan.Key)))!.Guarantees;
+        if (proposal.Correction is { Kind: CorrectionKind.AddGuarantor, Guarantee: { } number })
+            return [.. OfJoining(T, all, all[number - 1])];
         return
         [
             .. from given in all
@@ -103,5 +116,17 @@ internal static class GuaranteeWords
                    && given.Figures.Demandable.IsPositive
                select T["{0} is asked for {1}.", NameOf(given), given.Figures.Demandable],
         ];
+    }
+
+    private static IEnumerable<string> OfJoining(Words T, IEnumerable<GuaranteeShown> all, GuaranteeShown joining)
+    {
+        yield return T["{0} is asked to guarantee up to {1}.", NameOf(joining), joining.Figures.Amount];
+        var running = all.Where(given => given.Status == GuaranteeStatus.Running).ToList();
+        if (running.Find(given => given.Number == joining.Replaces) is { } earlier)
+            yield return T["That signature releases {0}, who could still owe {1} and is asked for {2} now.",
+                NameOf(earlier), earlier.Figures.Exposure, earlier.Figures.Due];
+        else if (running.Aggregate(joining.Figures.Amount, (sum, given) => sum + given.Figures.Amount)
+            > joining.LoanAmount)
+            yield return T["The guarantees then exceed the loan, so the shares of the others can fall for good."];
     }
 }

@@ -16,8 +16,8 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
     {
         "nameGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount),
             T["If this number is a member's, that member can sign now. Tell them."]),
-        "replaceGuarantor" => DoAsync(new NameGuarantor(loan.Key, form.Text("phone"), Amount, Replaces: Number),
-            T["If this number is a member's, that member can sign now. Tell them."]),
+        "proposeGuarantor" => ProposeGuarantorAsync(replaces: null),
+        "replaceGuarantor" => ProposeGuarantorAsync(Number),
         "takePledges" => DoAsync(new TakePledges(loan.Key), T["The loan is spread over the pledges."]),
         "confirmClaimEnd" when form.Text("asked") is not null =>
             DoAsync(new ConfirmGuarantee(loan.Key, Number, Amount), T["The guarantor has given up the claim."]),
@@ -37,6 +37,8 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         "addCollateral" => DoAsync(new AddCollateral(loan.Key, form.Choice<CollateralKind>("kind"),
             form.Text("identifier"), form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"),
             form.Percent("cover"), form["isAnotherItem"] == "yes"), T["The item is pledged."]),
+        "proposeItem" => ProposeItemAsync(replaces: null),
+        "replaceItem" => ProposeItemAsync(Number),
         "itemsDiffer" => DoAsync(new ConfirmItemsDiffer(loan.Key, Number), T["It is noted that the items differ."]),
         "handBack" => HandBackAsync(),
         "releaseItem" => DoAsync(new ReleaseCollateral(loan.Key, Number, form.Text("reason")), visit.Proposed),
@@ -55,6 +57,15 @@ internal sealed class GuarantorForms(Visit visit, LoanView loan, SentForm form)
         int.TryParse(form.Key, CultureInfo.InvariantCulture, out var number) ? number : throw form.Unknown;
 
     private Money Amount => form.Amount("amount", loan.ContractAmount.Currency);
+
+    private Task ProposeGuarantorAsync(int? replaces) => DoAsync(
+        new ProposeGuarantor(loan.Key, form.Text("phone"), Amount, form.Text("reason"), replaces), visit.Proposed);
+
+    private Task ProposeItemAsync(int? replaces) => DoAsync(
+        new ProposeCollateral(loan.Key, form.Choice<CollateralKind>("kind"), form.Text("identifier"),
+            form.Amount("value", loan.ContractAmount.Currency), form.Day("valuedOn"), form.Percent("cover"),
+            form.Text("reason"), replaces, form["isAnotherItem"] == "yes"),
+        visit.Proposed);
 
     private async Task HandBackAsync()
     {

@@ -11,7 +11,7 @@ public sealed class GuaranteeStoriesTests
     [
         "ask the guarantors", "pledge for", " pays ", "At a meeting", "tops up", "bounce.", "comes back",
         "after her refund", " back.", "write off", "release guarantor", "forgives", "owes back", "her savings",
-        "repays that loan",
+        "repays that loan", "joins the loan", "in the place of", "Lists add",
     ];
 
     [Fact, Slow]
@@ -42,6 +42,7 @@ public sealed class GuaranteeStoriesTests
     private static Story StoryOf(int seed) => new(seed,
     [
         new(new(2027, 1, 2), Move.Of(GuaranteeMoves.LendAsync), seed),
+        new(new(2027, 2, 15), Move.Of(SecurityMoves.ImportAsync), seed),
         new(new(2027, 3, 16), Move.Of(OfficeMoves.CloseMonthAsync), seed),
     ])
     { EndsWithRefusals = true, Policy = seed % 2 == 0 ? ApprovalPolicy.Sole : ApprovalPolicy.Strict };

@@ -82,6 +82,7 @@ public sealed class MoneyCommandTests
         // These ask for money or promise it. The amount that then moves is the true one.
         "AnnouncePayment", "AnnounceFunding", "CreatePayLink", "OrderRefund", "ApplyForLoan", "RequestApplicationOtp",
         "AcceptInvitation", "AcceptRemoteInvitation", "RequestRemoteInvitation", "NameGuarantor",
+        "ProposeGuarantor", "ProposeCollateral",
         // These repeat an amount that the node or the bank has shown.
         "EndGuaranteeClaim", "ReleaseGuarantor", "ConfirmDisbursement", "ConfirmReturn",
         // These are investors' own lines.

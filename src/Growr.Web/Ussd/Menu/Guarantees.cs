@@ -47,9 +47,11 @@ internal static class Guarantees
     {
         var plan = given.ToSign!;
         var hash = (await d.AskAsync(new GetGuaranteePaper(given.LoanKey, given.Number)))!.Hash;
-        (string, object?)[] values = [.. ValuesOf(given), ("amt", plan.LoanAmount), ("due", plan.EndsOn)];
+        (string, object?)[] values =
+            [.. ValuesOf(given), ("amt", plan.LoanAmount), ("due", plan.EndsOn), ("inst", plan.Overdue)];
         var screen = plan.Proposal is not null ? "guarantee.plan"
             : given.IsOnPaper ? "guarantee.paper"
+            : plan.Overdue is not null ? "guarantee.late"
             : "guarantee.ask";
         return d.Ask(screen, values, choice => choice switch
         {

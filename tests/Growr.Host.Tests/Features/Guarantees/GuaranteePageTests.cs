@@ -139,7 +139,7 @@ public sealed class GuaranteePageTests
         await scene.SendAsync(scene.Admin, page, "confirmGuarantee", "asked=yes");
         await lender.PayOutAsync(loan, halima);
 
-        await scene.SendAsync(scene.Admin, page, "replaceGuarantor", "phone=+254799999123");
+        await lender.DoAsync(new NameGuarantor(loan, "+254799999123", Kes("1800"), Replaces: 3));
         await scene.SendAsync(scene.Admin, page, "removeGuarantor");
 
         await PassAsync(40);

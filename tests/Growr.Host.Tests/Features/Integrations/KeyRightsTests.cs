@@ -45,7 +45,7 @@ public sealed class KeyRightsTests(LendingHouse house) : IClassFixture<LendingHo
         string[] files =
         [
             .. open, "/export/organization.zip", "/imports/members", "/imports/loans", "/imports/repayments",
-            scans, scan,
+            "/imports/guarantors", "/imports/collateral", scans, scan,
         ];
         var others = house.Gate.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)
             .Select(route => Regex.Replace(route.Pattern, "{[^}]*}", house.Organization))

@@ -112,6 +112,8 @@ internal static class GuaranteeMoves
         await CheckAsync();
         await play.BothAsync(office => TellAsync(office, borrower));
         await DemandAsync(play, borrower);
+        if (guarantors is [{ Group: null }, ..] and { Count: < 5 } && play.Dice.Next(3) == 0)
+            await SecurityMoves.JoinAsync(play, borrower, guarantors);
         await EnterPayoutAgainAsync(play, borrower);
         var all = (await SecurityAsync(play.Careful, borrower)).Guarantees;
         if (guarantors[0].Group is not null && all.Any(one => one.Figures.Due.IsPositive) && play.Dice.Next(4) > 0)

@@ -50,6 +50,7 @@ public sealed class SchemaTests
             "paymentWays", "payoutRails",
             "pledges", // those of one group, or that wait for an admin
             "rails", "ratesToConfirm", "restoreHolds",
+            "securityListProposals", // one of each kind
             "sessions", "statementLayouts", "uncheckedTokens", "vcOffers", "waitingCredentials",
             "walletBalances", "walletWays", "webhooks"], whole);
     }

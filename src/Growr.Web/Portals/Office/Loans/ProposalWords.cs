@@ -12,6 +12,11 @@ internal static class ProposalWords
         { Kind: CorrectionKind.TakeBackImport } => T["It is proposed to reverse the import:"],
         { Kind: CorrectionKind.UndoPlan } => T["It is proposed to undo the rescheduling:"],
         { Kind: CorrectionKind.AddPaperGuarantors } => T["It is proposed to add guarantors who have signed on paper."],
+        { Kind: CorrectionKind.AddGuarantor } => T["It is proposed to ask a new guarantor:"],
+        { Item: { } added, Collateral: { } old } =>
+            T["It is proposed to replace collateral worth {0} by an item worth {1}:",
+                loan.Collateral!.Value.First(one => one.Number == old).Value, added.Value],
+        { Item: { } added } => T["It is proposed to add collateral worth {0}:", added.Value],
         { Kind: CorrectionKind.DemandGuarantees } => T["It is proposed to ask the guarantors to pay:"],
         { Kind: CorrectionKind.ReleaseGuarantor, Amount: { } lost } =>
             T["It is proposed to release a guarantor, and to write off {0} that they owe back:", lost],

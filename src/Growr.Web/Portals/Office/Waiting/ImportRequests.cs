@@ -4,11 +4,12 @@ using Growr.Node.Hosting;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Lists of loans and of repayments that wait for a second admin.</summary>
+/// <summary>Lists of loans, of their security and of repayments that wait for a second admin.</summary>
 internal sealed class ImportRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Add(new InboxSource(FindAsync, WorkKind.Loans))
+        .Add(new InboxSource(FindSecurityAsync, WorkKind.Loans))
         .Add(new InboxSource(FindRepaymentsAsync, WorkKind.Money));
 
     private static async Task FindRepaymentsAsync(InboxItems inbox)
@@ -29,6 +30,20 @@ internal sealed class ImportRequests : IFeature
                 T["A list of repayments of {0} is to be posted: {1}", one.TransferTotal, one.Proof],
                 RepaymentListPage.PathOf(sent), new InboxDetails(advice, null));
         }
+    }
+
+    private static async Task FindSecurityAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        if (visit.Organization!.ApprovalPolicy != ApprovalPolicy.Strict)
+            return;
+        foreach (var one in await visit.AskAsync(new ListSecurityProposals()))
+            await inbox.AddAsync(one.ProposedBy,
+                one.Kind == SecurityKind.Guarantors
+                    ? T["A list of guarantors is to be imported. New rows: {0}", one.Rows]
+                    : T["A list of collateral is to be imported. New rows: {0}", one.Rows],
+                SecurityListPage.PathOf(one.Kind),
+                new InboxDetails(T["Compare the list with the signed papers. To agree, import the same file."], null));
     }
 
     private static async Task FindAsync(InboxItems inbox)

@@ -47,6 +47,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
             await ListsPageTests.PlayAsync(walk, node);
         await CollateralStoryTests.PlayAsync(walk);
         await GuaranteePageTests.PlayAsync(walk);
+        await RunningSecurityTests.PlayAsync(walk);
         await new PledgeStoryTests().PlayAsync(walk);
         await LeavingPageTests.PlayAsync(walk);
         await GoingBackTests.PlayAsync(walk);

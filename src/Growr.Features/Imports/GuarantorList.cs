@@ -1,0 +1,67 @@
+using Growr.Actors.Statements;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Imports;
+
+/// <summary>Reads a list with one guarantor of one loan in each row.</summary>
+internal sealed class GuarantorList(ListedLoans loans) : SecurityList(loans)
+{
+    public static readonly ListForm Form = FormOf(
+        [
+            new("amount", ListValue.Amount,
+                "amount guaranteed, guaranteed amount, amount, guaranteed, guarantee, montant, importe, monto, kiasi",
+                "The most that the guarantor has to pay."),
+            new("guarantorNumber", ListValue.Text,
+                "guarantor number, guarantor no, guarantor s number, guarantor s no, numero de la caution, numero del "
+                + "avalista, namba ya mdhamini",
+                "The member number of the guarantor."),
+            new("guarantorPhone", ListValue.Text, "=guarantor phone", "The phone or card number of the guarantor."),
+            new("guarantor", ListValue.Text, "guarantor, surety, caution, garant, avalista, fiador, mdhamini",
+                "The name of the guarantor."),
+        ],
+        ["guarantorNumber", "guarantorPhone", "guarantor"],
+        "Loan number, Guarantor number, Amount") with
+    {
+        Review = (found, currency) => Review(Array.ConvertAll(found, OfGuarantor), currency),
+    };
+
+    private readonly BorrowerSearch _members = loans.Members;
+
+    protected override string[] OwnColumns { get; } = ["guarantor", "guarantorNumber", "guarantorPhone"];
+
+    protected override string NameOf(SecurityImportRow row) => row.Guarantor!.Id.Value;
+
+    protected override SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, ListedLoans.Entry loan)
+    {
+        var (guarantor, nobody) = Find(row);
+        if (guarantor is null)
+            return read.Refused(nobody! with { Field = "guarantor" });
+        read = read with { Guarantor = BorrowerName.Of(guarantor) };
+        return guarantor.Id == loan.Borrower.Id
+            ? read.Refused(ImportFault.Invalid("guarantor", guarantor.Name, "Nobody can guarantee their own loan."))
+            : read.Amount > loan.Amount
+            ? read.Refused(Cell.Of(row, "amount").Fault($"Give an amount above zero, up to {loan.Amount}."))
+            : read;
+    }
+
+    private (PersonEntry?, ImportFault?) Find(ListRow row)
+    {
+        var (number, phone, name) = (Given("guarantorNumber"), Given("guarantorPhone").Value, Given("guarantor"));
+        if (number.Value is not "" || phone is not "" || !name.Value.Any(char.IsDigit))
+            return _members.Find(number, MemberList.Plain(phone), name.Value);
+        // A plain "Guarantor" can have either kind of number.
+        var byNumber = _members.Find(name, "", "");
+        return byNumber.Borrower is null && _members.Find(number, name.Value, "").Borrower is { } byPhone
+            ? (byPhone, null)
+            : byNumber;
+
+        Cell Given(string column) => Cell.Of(row, column) with { Value = MemberList.Given(row, column) ?? "" };
+    }
+
+    // "Member number of the guarantor" is not the borrower's.
+    private static ListHeading OfGuarantor(ListHeading one) =>
+        one.Contains switch { "member" => "guarantorNumber", "phone" => "guarantorPhone", _ => null } is { } own
+        && ListedGuarantors.IsAbout(one.Heading)
+            ? one with { Contains = own, Meaning = Form.Columns.First(column => column.Name == own).Meaning }
+            : one;
+}

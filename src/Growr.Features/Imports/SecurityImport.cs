@@ -1,0 +1,101 @@
+using System.Collections.Concurrent;
+using Growr.Actors.Lending;
+using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
+using Growr.Features.Guarantees;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Imports;
+
+/// <summary>
+/// Takes a list of guarantors or of collateral. Nothing stores the list: each row is compared with its loan, so a list
+/// that comes again finds only its rest. A loan gets all its new rows with one command.
+/// </summary>
+internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
+{
+    /// <exception cref="RefusedError">VALIDATION: the list cannot be read. ILLEGAL_STATE: it waits for a second admin.
+    /// </exception>
+    public async Task<ImportAnswer> RunAsync(Call call, SentFile file, ImportForm form)
+    {
+        var (lender, today) = (call.Organization, await call.TodayAsync());
+        var list = await file.ReadListAsync(columns, form.Hints(lender.Currency, today, lender.TimeZone));
+        if (form.IsAskedAbout(list))
+            return ImportAnswer.Asking(list);
+        await call.Books.CaughtUpAsync();
+        await call.Node.ListsAsync(lender.Id);
+        // Exports give a member without a number the short one.
+        var people = await call.Get<People>().AllAsync(lender.Id)
+            .Select(person => person with { Number = person.ShownNumber }).ToDictionaryAsync(person => person.Id);
+        var rows = ReaderOf(await LoansAsync(call, people), today).Read(list.Rows);
+
+        // Until the loans have their rows, none of these people is erased, and no other loan takes an item.
+        var locks = rows.SelectMany(row => new[] { row.Borrower?.Id.Value, row.Guarantor?.Id.Value }).OfType<string>();
+        using var turn = await call.Get<ApplicantLocks>().AcquireAsync(
+            form.IsDryRun ? [] : locks.Append(CollateralRegister.LockOf(lender.Id)), file.Stop);
+        var run = new Run(call, rows, people);
+        await CompareAsync(run);
+        var isDone = !form.IsDryRun
+            && !(form.IsAllOrNothing && rows.Exists(row => row.Outcome == LoanOutcomeOfImport.Refused));
+        if (isDone && run.New.Any())
+            await (lender.ApprovalPolicy == ApprovalPolicy.Strict
+                ? new SecurityListProposal(() => TakeAsync(run)).SubmitAsync(call, kind, rows)
+                : TakeAsync(run));
+        return new(isDone, list.Headings, ImportAnswer.Count(rows.ConvertAll(row => row.Outcome)), rows)
+        {
+            Sent = list.Columns,
+        };
+    }
+
+    protected abstract SecurityList ReaderOf(ListedLoans loans, DateOnly today);
+
+    /// <summary>Finds out which of the new rows the loans have already, or cannot take.</summary>
+    protected abstract Task CompareAsync(Run run);
+
+    protected abstract Task TakeAsync(Run run);
+
+    /// <remarks>LIMIT: all people and loans of the organization are read.</remarks>
+    private static async Task<ListedLoans> LoansAsync(Call call, Dictionary<ActorId, PersonEntry> people)
+    {
+        var index = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
+        var loans =
+            from one in index.WithOwners(index.Lists.Rows(Tables.Loans, new()))
+            where one.Borrower is not null
+            let loan = one.Row
+            select new ListedLoans.Entry(loan.Key, one.Borrower!, loan.ContractAmount, loan.StartDate ?? loan.AppliedOn,
+                loan is { IsImported: true, Outstanding.IsPositive: true, Status: not LoanStatus.Cancelled });
+        return new([.. loans], new(people.Values, call.Organization.Country),
+            number => call.Get<LoanLookup>().ImportedKeyOf(call.Tenant, number));
+    }
+
+    /// <summary>One sending of a list. Its rows change as their outcomes become known.</summary>
+    protected sealed record Run(Call Call, List<SecurityImportRow> Rows, Dictionary<ActorId, PersonEntry> People)
+    {
+        /// <summary>How many guarantees or items each loan had when it was compared.</summary>
+        public ConcurrentDictionary<LoanKey, int> Known { get; } = [];
+
+        public IEnumerable<(int At, SecurityImportRow Row)> New =>
+            Rows.Index().Where(one => one.Item.Outcome == LoanOutcomeOfImport.New);
+
+        /// <summary>What has begun is finished, also when the sender has gone.</summary>
+        public static Task EachAsync<T>(IEnumerable<T> all, Func<T, Task> work) => Parallel.ForEachAsync(
+            all.ToList(), new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax }, (one, _) => new(work(one)));
+
+        public Task EachLoanAsync(Func<LoanView, List<(int At, SecurityImportRow Row)>, Task> work) =>
+            EachAsync(New.GroupBy(one => one.Row.LoanKey!.Value), async same =>
+                await work((await Call.Node.Lending.Find(Call.Tenant, same.Key))!, [.. same]));
+
+        /// <summary>A loan's refusal leaves only its own rows out.</summary>
+        public async Task SendAsync(ILoanCommand command, List<(int At, SecurityImportRow Row)> rows)
+        {
+            var reply = await Call.Node.Lending.Send(command);
+            if (reply is Replies.Refused { Refusal: { Retryable: false } refusal })
+                rows.ForEach(one => Rows[one.At] = one.Row.Refused(refusal));
+            else
+                Call.Books.Promise(command.EntityId, ((Replies.Done)reply.OrThrow()).Version);
+        }
+
+        // Each waits for the journal, which stores what waits in one stroke.
+        private const int AtOnceMax = 16;
+    }
+}
