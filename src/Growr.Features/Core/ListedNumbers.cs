@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

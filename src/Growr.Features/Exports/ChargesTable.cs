@@ -1,9 +1,6 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.MemberFiles;
 using Growr.Features.Registers;
-using Growr.Node.Lists;
 using static Growr.Features.Exports.RegisterTables;
 
 namespace Growr.Features.Exports;

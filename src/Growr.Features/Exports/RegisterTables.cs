@@ -28,7 +28,7 @@ internal sealed class RegisterTables(Call call, ListReader lists, LedgerView vie
         var table = name switch
         {
             "members" when !call.Caller.KnowsPeople =>
-                throw new RefusedError(Codes.Forbidden, "The list of members needs an API key with READ_PEOPLE."),
+                throw new RefusedError(Codes.Forbidden, "The list of members needs the right to read people."),
             "members" => await tables.MembersAsync(),
             "guarantees" => await tables.GuaranteesAsync(),
             "collateral" => tables.Collateral(),

@@ -1,6 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Funding;
 

@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
 using Growr.Features.Sheets;
-using Growr.Node.Running;
 
 namespace Growr.Features.Imports;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
 namespace Growr.Features.MemberFiles;
 

@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.MemberFiles;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
-using Growr.Node.Lists;
 
 namespace Growr.Features.Reports;
 

@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 
 namespace Growr.Features.Tenancy;
 

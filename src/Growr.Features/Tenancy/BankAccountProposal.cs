@@ -1,8 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core;
 using Growr.Features.Core.Wording;
-using Growr.Node.Running;
 
 namespace Growr.Features.Tenancy;
 

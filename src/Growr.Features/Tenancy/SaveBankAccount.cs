@@ -1,6 +1,5 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core;
 
 namespace Growr.Features.Tenancy;
 

@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Tenancy;
 

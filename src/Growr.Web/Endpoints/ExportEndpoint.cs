@@ -60,7 +60,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
                 RequireWholeOrganization(call);
                 var isOfToday = RegisterTables.Names.Contains(name);
                 if (isOfToday && http.Request.Query.Keys.Any(key => key != "branch"))
-                    throw Invalid($"The export {name} shows today, and takes no period.");
+                    throw Invalid("This export shows today, and takes no period.");
                 var (from, until) = Period(http.Request.Query);
                 var branch = StatementForm.NumberIn(key => http.Request.Query[key], "branch");
                 var view = ViewOf(http.Request.Query) with { Branch = call.ReadBranch(branch) };

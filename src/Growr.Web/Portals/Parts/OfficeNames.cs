@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Web.Portals.Parts;
