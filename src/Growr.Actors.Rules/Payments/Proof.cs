@@ -16,12 +16,17 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
     public static readonly Refusal Used = Refuse(Codes.Duplicate, "Another payment already has this reference. Check "
         + "the reference on the receipt or statement.");
 
+    public static readonly Refusal NoTransfer = Refuse(Codes.NotFound, "No divided transfer has this reference.");
+
     public string? Holder => Holders.FirstOrDefault();
 
     /// <summary>At most one for each day, in the order of their first parts.</summary>
     public ImmutableList<JointTransfer> Transfers { get; init; } = [];
 
     public JointTransfer? Transfer => Transfers.LastOrDefault();
+
+    // A payer's list has thousands of holders.
+    private ImmutableHashSet<string> Known { get; init; } = [.. Holders];
 
     public static Proof Empty(EntityId id) => new(id, []);
 
@@ -31,10 +36,10 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
         ProofCommands.SetTotal set => SetTotal(set, meta),
         ProofCommands.ClaimProof claim =>
             Holder is null ? Accept<IProofEvent>(new ProofEvents.ProofClaimed(meta, claim.Holder))
-            : Holders.Contains(claim.Holder) ? AlreadyDone<IProofEvent>()
+            : Known.Contains(claim.Holder) ? AlreadyDone<IProofEvent>()
             : claim.IsApart ? Accept<IProofEvent>(new ProofEvents.ProofShared(meta, claim.Holder))
             : Used,
-        ProofCommands.ReleaseProof release => !Holders.Contains(release.Holder) ? AlreadyDone<IProofEvent>()
+        ProofCommands.ReleaseProof release => !Known.Contains(release.Holder) ? AlreadyDone<IProofEvent>()
             : Accept<IProofEvent>(
                 new ProofEvents.ProofReleased(meta) { Holder = release.Holder == Holder ? null : release.Holder }),
         _ => throw new UnreachableException(command.GetType().Name),
@@ -52,17 +57,17 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
 
     public Proof Apply(IProofEvent @event) => @event switch
     {
-        ProofEvents.ProofClaimed claimed => this with { Holders = [claimed.Holder] },
-        ProofEvents.ProofShared shared => this with { Holders = Holders.Add(shared.Holder) },
+        ProofEvents.ProofClaimed claimed => this with { Holders = [claimed.Holder], Known = [claimed.Holder] },
+        ProofEvents.ProofShared shared => With(shared.Holder),
         ProofEvents.ProofReleased released => this with
         {
             Holders = Holders.Remove(released.Holder ?? Holder!),
+            Known = Known.Remove(released.Holder ?? Holder!),
             Transfers = [.. Transfers.Select(transfer => transfer.Without(released.Holder ?? Holder!))
                 .OfType<JointTransfer>()],
         },
-        ProofEvents.PartClaimed { Transfer: var claim } claimed => this with
+        ProofEvents.PartClaimed { Transfer: var claim } claimed => With(claimed.Holder) with
         {
-            Holders = Holders.Contains(claimed.Holder) ? Holders : Holders.Add(claimed.Holder),
             Transfers = TransferOn(claim.On) is { } known
                 ? Transfers.Replace(known, known with { Parts = known.Parts.AddRange(claim.Parts) })
                 : Transfers.Add(claim),
@@ -72,16 +77,22 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
+    private Proof With(string holder) =>
+        Known.Contains(holder) ? this : this with { Holders = Holders.Add(holder), Known = Known.Add(holder) };
+
     /// <summary>Without a day, the latest one.</summary>
     private JointTransfer? TransferOn(DateOnly? day) => Transfers.FindLast(transfer => transfer.IsOn(day));
 
     private Decision<IProofEvent> ClaimPart(ProofCommands.ClaimProof claim, JointTransfer transfer, EventMeta meta)
     {
-        if (Transfers.Exists(known => known.Has(claim.Holder)))
+        var isHolder = Known.Contains(claim.Holder);
+        if (claim.OnlyJoins && (isHolder || TransferOn(transfer.On) is null))
+            return NoTransfer;
+        if (isHolder && Transfers.Exists(known => known.Has(claim.Holder)))
             return AlreadyDone<IProofEvent>();
         // A holder without a part was allowed to reuse the reference, and so can begin another transfer.
         var fault = TransferOn(transfer.On) is { } same ? same.FaultOf(transfer)
-            : Holders.Contains(claim.Holder) ? null
+            : isHolder ? null
             : !claim.IsApart && Holders.Count > Transfers.Sum(known => known.Parts.Length) ? Used
             : Transfer?.FaultOf(transfer);
         return fault is null ? Accept<IProofEvent>(new ProofEvents.PartClaimed(meta, claim.Holder, transfer)) : fault;
@@ -90,7 +101,7 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
     private Decision<IProofEvent> SetTotal(ProofCommands.SetTotal set, EventMeta meta)
     {
         if (TransferOn(set.On) is not { } transfer)
-            return Refuse(Codes.NotFound, "No divided transfer has this reference.");
+            return NoTransfer;
         var fault = set.By == ActorId.System ? null
             : transfer.IsReported
                 ? Refuse(Codes.IllegalState, "The provider has reported this total, so it cannot be changed.")

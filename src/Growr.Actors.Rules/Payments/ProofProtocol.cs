@@ -30,7 +30,11 @@ public static class ProofCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsApart { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { IsApart = false };
+        /// <summary>True asks only to join a transfer that has parts, or gets <see cref="Proof.NoTransfer"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool OnlyJoins { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsApart = false, OnlyJoins = false };
     }
 
     /// <summary>What it proved was entered wrongly and taken back: it may be claimed again. Changes nothing when somebody else holds it.</summary>

@@ -59,6 +59,9 @@ public sealed class PaymentTrial(
         // Cash that is entered again claims its reversed payment, and no reference.
         if (payment.Facts!.Reentry is not null)
             return null;
+        if (claim.Transfer is not null && await RuleFaultAsync(claim with { OnlyJoins = true }) is var fault
+            && fault != Proof.NoTransfer)
+            return fault;
         if (claim.Transfer is not null && await proofs.TransfersAsync(claim.EntityId) is not [])
             return await RuleFaultAsync(claim with { IsApart = true });
         var reference = payment.Proof ?? payment.Facts.Proof!;

@@ -25,6 +25,10 @@ public sealed class ProofGuard(Database journal)
     private async Task<CommandReply> ClaimAsync(
         EntityGateway entities, ClaimProof claim, Func<ProofHolders, Task<string?>> referenceOf)
     {
+        // The first part of a transfer has passed the guard for all, so further ones need not take turns.
+        if (claim.Transfer is not null && await entities.Send(claim with { OnlyJoins = true }) is var joined
+            && (joined as Replies.Refused)?.Refusal.Code != Proof.NoTransfer.Code)
+            return joined;
         var name = ProofIds.OnAllRails(claim.EntityId).First();
         if (!_underWay.TryAdd(name, true))
             return new Replies.Refused(claim.CommandId, Busy);

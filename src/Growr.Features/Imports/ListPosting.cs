@@ -15,6 +15,8 @@ namespace Growr.Features.Imports;
 internal sealed class ListPosting(
     Call call, ListPlan plan, ListedTransfer sent, Money total, DateOnly today, bool hasParts)
 {
+    private const int PartsAtOnce = 100;
+
     private readonly HandEntries _entries = call.Get<HandEntries>();
     private bool _hasParts = hasParts;
 
@@ -28,16 +30,37 @@ internal sealed class ListPosting(
             ?? (entry.Reuse is null ? await call.Node.Payments.TryAsync(command) : null);
     }
 
-    /// <summary>One after the other, because the parts of a transfer take turns at its reference anyway.</summary>
-    /// <remarks>LIMIT: each part reads all earlier ones, so a row of a very long list costs more.</remarks>
+    /// <summary>The first part goes alone, because it takes the reference.</summary>
     /// <exception cref="RefusedError">The first part was refused, or the list must be sent again.</exception>
     public async Task RunAsync()
     {
-        foreach (var (member, share) in plan.NewParts)
-            await ForAsync(member, () => RepayAsync(share));
+        var first = plan.NewParts.Take(_hasParts ? 0 : 1).ToList();
+        foreach (var (_, share) in first)
+            await BeginAsync(share);
+        foreach (var parts in plan.NewParts.Skip(first.Count).Chunk(PartsAtOnce))
+            await JoinAsync(parts);
         foreach (var (member, amount) in plan.NewHeld)
             await ForAsync(member, () => HoldAsync(member, amount));
         await call.Books.CaughtUpAsync();
+    }
+
+    private async Task BeginAsync(LoanShare share)
+    {
+        var (command, entry) = await PartAsync(share);
+        await _entries.EnterAsync(call, entry, async () => (await call.Node.Payments.Send(command)).OrThrow());
+        _hasParts = true;
+    }
+
+    private async Task JoinAsync((ActorId Member, LoanShare Share)[] shares)
+    {
+        var parts = await Task.WhenAll(shares.Select(one => PartAsync(one.Share)));
+        await _entries.EnterPartsAsync(call, Array.ConvertAll(parts, part => part.Entry), async () =>
+        {
+            var replies = await Task.WhenAll(parts.Select(part => call.Node.Payments.Send(part.Command)));
+            foreach (var ((member, _), reply) in shares.Zip(replies))
+                await ForAsync(member, () => Task.FromResult(reply.OrThrow()));
+            return replies;
+        });
     }
 
     private async Task ForAsync(ActorId member, Func<Task> enter)
@@ -47,17 +70,10 @@ internal sealed class ListPosting(
             if (!plan.IsRefused(member))
                 await enter();
         }
-        catch (RefusedError refused) when (_hasParts && !refused.Refusal.Retryable)
+        catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
             plan.Refuse(member, refused.Refusal.Code, refused.Refusal.Message);
         }
-    }
-
-    private async Task RepayAsync(LoanShare share)
-    {
-        var (command, entry) = await PartAsync(share);
-        await _entries.EnterAsync(call, entry, async () => (await call.Node.Payments.Send(command)).OrThrow());
-        _hasParts = true;
     }
 
     private Task HoldAsync(ActorId member, Money amount)
@@ -74,7 +90,7 @@ internal sealed class ListPosting(
         return Holding.ProposeAsync(row, entry with { IsApproved = true }, reusesReference: false);
     }
 
-    private async Task<(PaymentCommands.AddRepayment, HandEntry.Incoming)> PartAsync(LoanShare share)
+    private async Task<(PaymentCommands.AddRepayment Command, HandEntry.Incoming Entry)> PartAsync(LoanShare share)
     {
         var (loan, amount) = (share.LoanKey, share.Amount);
         var (id, project) = (call.IdOf(await KeyAsync(loan)), (await call.LoanAsync(loan)).ProjectKey);

@@ -21,15 +21,35 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
         T answer;
         using (await _turns.AcquireAsync(KeysOf(purpose)))
         {
-            foreach (var guard in guards)
-                if (await guard.RefusalAsync(call, entry) is { } refusal && !await entry.IsRepeatAsync(call))
-                    throw refusal;
+            await GuardAsync(call, entry);
             answer = await (entry.Transfer is { } transfer
                 ? call.Get<UndividedTransfers>().ChangeAsync(transfer, () => SendAsync(call, entry, send))
                 : SendAsync(call, entry, send));
         }
-        foreach (var guard in guards)
-            await guard.EnteredAsync(call, entry);
+        await EnteredAsync(call, entry);
+        return answer;
+    }
+
+    /// <summary>The same for further parts of one transfer, which are sent together and so share commits.</summary>
+    /// <exception cref="RefusedError">The first refusal of a guard, or what <paramref name="send"/> throws.</exception>
+    public async Task<T> EnterPartsAsync<T>(Call call, HandEntry.Incoming[] parts, Func<Task<T>> send)
+    {
+        var (transfers, proof) = (call.Get<UndividedTransfers>(), parts[0].Transfer!.Value);
+        T answer;
+        using (await _turns.AcquireAsync(parts.SelectMany(part => KeysOf(part.For))))
+        {
+            await Task.WhenAll(parts.Select(part => GuardAsync(call, part)));
+            answer = await transfers.ChangeAsync(proof, async () =>
+            {
+                var (typed, none) = (parts[0].Part!.Value.Transfer, Money.Zero(parts[0].Amount.Currency));
+                var amounts = await Task.WhenAll(
+                    parts.Select(async part => await part.IsRepeatAsync(call) ? none : part.Amount));
+                await transfers.RequireRestAsync(proof, typed, amounts.Aggregate((sum, amount) => sum + amount));
+                return await send();
+            });
+        }
+        foreach (var part in parts)
+            await EnteredAsync(call, part);
         return answer;
     }
 
@@ -61,6 +81,19 @@ internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
             if (await guard.RefusalAsync(call, entry) is { } refused)
                 return refused.Refusal;
         return null;
+    }
+
+    private async Task GuardAsync(Call call, HandEntry entry)
+    {
+        foreach (var guard in guards)
+            if (await guard.RefusalAsync(call, entry) is { } refusal && !await entry.IsRepeatAsync(call))
+                throw refusal;
+    }
+
+    private async Task EnteredAsync(Call call, HandEntry entry)
+    {
+        foreach (var guard in guards)
+            await guard.EnteredAsync(call, entry);
     }
 
     private static string[] KeysOf(PlacePurpose? purpose) =>

@@ -34,6 +34,17 @@ public sealed class JointTransferTests
     }
 
     [Fact]
+    public void A_claim_that_only_joins_begins_no_transfer_and_leaves_a_holder_to_the_guard()
+    {
+        var join = Claim(Part("b", 100)) with { OnlyJoins = true };
+        var shared = Half.After(Claim(Part("b", 100)) with { Transfer = null, IsApart = true });
+
+        Assert.Equal(Kes(2_020), Half.After(join).Transfer!.Rest);
+        Assert.All([Proof.Empty(Id), shared], proof => Assert.Equal(Codes.NotFound, CodeOf(proof, join)));
+        Assert.Equal(Codes.NotFound, CodeOf(Half, join with { Transfer = Part("b", 100) with { On = default } }));
+    }
+
+    [Fact]
     public void An_entry_without_a_total_neither_gains_parts_nor_becomes_one()
     {
         var whole = Claim(Part("b", 100)) with { Transfer = null };

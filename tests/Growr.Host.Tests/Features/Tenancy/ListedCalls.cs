@@ -5,7 +5,6 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Exports;
 using Growr.Features.Imports;
-using Growr.Features.Statements;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Support;
 

@@ -1,7 +1,5 @@
 using Growr.Actors.Common;
-using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Imports;
 using Growr.Features.MemberFiles;
 using Growr.Features.Reports;
 using Growr.Features.Tenancy;
