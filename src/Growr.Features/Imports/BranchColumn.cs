@@ -23,7 +23,10 @@ internal static class BranchColumn
     /// <returns>The branch, or why the row is not taken; neither for an empty cell.</returns>
     public static (NamedItem? Branch, ImportFault? Fault) Read(ListRow row, NamedList branches) =>
         MemberList.Given(row, Name) is not { } cell ? (null, null)
-        : branches.Find(cell) is { } branch ? (branch, null)
+        : branches.Find(cell) is { } branch
+            ? (branch, branches.ChoiceFault(branch.Number, Name) is { } closed
+                ? ImportFault.Invalid(Name, cell, closed.Message)
+                : null)
         : (null, ImportFault.Invalid(Name, cell,
             $"You have no branch {TypedText.Quoted(cell)}. Correct the name, or add the branch in the settings."));
 

@@ -9,7 +9,7 @@ namespace Growr.Features.Imports;
 /// </summary>
 internal static class EarlierList
 {
-    /// <returns>Null unless a recent transfer had the same amount for each member of the list.</returns>
+    /// <returns>Null unless a recent transfer had the same amount for over three in four of its members.</returns>
     public static Refusal? FaultOf(ListPlan plan, DateOnly on, IndexedPeople index, List<CashFacts> held)
     {
         var amounts = plan.Members.Where(member => member.Amount.IsPositive)
@@ -28,10 +28,10 @@ internal static class EarlierList
         var same =
             from transfer in entered.GroupBy(one => (Proof: Reference.Canonical(one.Proof), one.On))
             let had = transfer.ToLookup(one => one.Member, one => one.Amount.MinorUnits)
-            where amounts.All(one => had[one.Key].Sum() == one.Value.MinorUnits)
+            where 4 * amounts.Count(one => had[one.Key].Sum() == one.Value.MinorUnits) > 3 * amounts.Count
             orderby transfer.Key.On descending
             select new Refusal(Codes.Duplicate, $"The transfer {TypedText.Quoted(transfer.First().Proof)} of "
-                + $"{transfer.Key.On:yyyy-MM-dd} had the same amount for each of these members. Check that this is not "
+                + $"{transfer.Key.On:yyyy-MM-dd} had the same amount for most of these members. Check that this is not "
                 + $"its list again, and say that it is a separate payment.");
         return same.FirstOrDefault() is { } refusal ? refusal with { Field = "isSeparate" } : null;
     }

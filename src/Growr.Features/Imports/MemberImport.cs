@@ -271,7 +271,10 @@ internal sealed class MemberImport(
                 var isCompleted = (added, limit, branch) is not (null, null, null)
                     && fate.Outcome == MemberOutcome.Known;
                 var shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
-                row.Shown = shown with { GuaranteeLimit = limit, Branch = branch };
+                var move = branch is not null && fate.Outcome == MemberOutcome.Known
+                    ? $"{shown.Name} moves to the branch {TypedText.Quoted(branch)}."
+                    : null;
+                row.Shown = shown with { GuaranteeLimit = limit, Branch = branch, Warning = shown.Warning ?? move };
             }
             if (!isDryRun)
                 await limits.SetAsync(caller.Tenant,

@@ -32,7 +32,7 @@ internal sealed class RepaymentListProposal(Func<Task> post)
         var upload = call with { ClientId = digest };
         if (await call.Get<Proposals>().SubmitAsync(upload, this, subject, list) == ProposalOutcome.Waits)
             throw new RefusedError(Codes.IllegalState, "This list now waits for a second admin, who must send the same "
-                + "file with the same reference, days and total.");
+                + "file with the same reference, days, total and bank account.");
     }
 
     public override SentRepaymentList? Combine(SentRepaymentList proposed, SentRepaymentList sent) =>

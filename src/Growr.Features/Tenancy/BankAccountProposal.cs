@@ -1,6 +1,8 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Tenancy;
 
@@ -14,10 +16,18 @@ internal sealed class BankAccountProposal() : ProposalKind<ItemChange>(ApprovalR
     public override Task<bool> NeedsApprovalAsync(Call call, ItemChange change) =>
         Task.FromResult(call.Organization.BankAccounts is not null);
 
-    public override Task CheckAsync(Call call, ItemChange change) =>
-        OfficeLists.FaultOf(call.Organization, CommandOf(call, change)) is { } fault
-            ? throw new RefusedError(fault)
-            : Task.CompletedTask;
+    public override async Task CheckAsync(Call call, ItemChange change)
+    {
+        if (OfficeLists.FaultOf(call.Organization, CommandOf(call, change)) is { } fault)
+            throw new RefusedError(fault);
+        if (change is not { IsClosed: true, Number: { } number })
+            return;
+        var left = await call.Get<IMoneyAccounts>().BalanceAsync(
+            call, LedgerAccount.Of(PaymentRail.Bank, number), call.Organization.Currency, await call.TodayAsync());
+        if (!left.IsZero)
+            throw RefusedError.Invalid("isClosed", $"This account has a balance of {left}. First enter the transfer "
+                + $"that empties it.");
+    }
 
     public override Task<ProposalText> DescribeAsync(Call call, Words T, ItemChange change) =>
         Task.FromResult(new ProposalText(

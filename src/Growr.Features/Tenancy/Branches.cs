@@ -37,6 +37,10 @@ internal sealed class Branches(GrowrNode node, AccountsStore store, PeopleIndex 
         await FollowAsync(tenant, admin, people.Keys);
     }
 
+    public Task<bool> HasPeopleAsync(TenantId tenant, int branch) => store.DoAsync(db => db.Users.AnyAsync(row =>
+        row.TenantId == tenant.Value && row.Branch == branch && row.Status != UserStatus.Erased
+        && row.Status != UserStatus.Left));
+
     /// <returns>How many of them the organization has.</returns>
     public static async Task<int> SetAsync(AccountsDb db, TenantId tenant, Dictionary<ActorId, int> people)
     {

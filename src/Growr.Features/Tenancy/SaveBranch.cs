@@ -8,15 +8,18 @@ namespace Growr.Features.Tenancy;
 /// </summary>
 /// <param name="Name">Its name, 1 to 60 characters.</param>
 /// <param name="Number">The branch to change; by default a new one.</param>
-/// <param name="IsClosed">True if nothing new can be given to it.</param>
+/// <param name="IsClosed">True if nobody can be given to it. It must be empty.</param>
 [Needs(Act.ManageOrganization), OnRepeat(Repeat.RunAgain)]
 internal sealed record SaveBranch(string Name, int? Number = null, bool IsClosed = false)
     : Command<OrganizationView>
 {
-    protected override Task<OrganizationView> RunAsync(Call call)
+    protected override async Task<OrganizationView> RunAsync(Call call)
     {
         call.NeedsLender();
+        if (this is { IsClosed: true, Number: > OfficeLists.HeadOffice and var number }
+            && await call.Get<Branches>().HasPeopleAsync(call.OwnTenant, number))
+            throw RefusedError.Invalid("isClosed", "First give the members and staff of this branch to another one.");
         var change = new OrganizationChange.SaveBranch(new(Name.Trim(), Number, IsClosed)) { Command = call.Command };
-        return call.ShownAsync(call.Change(call.Tenant, change));
+        return await call.ShownAsync(call.Change(call.Tenant, change));
     }
 }

@@ -61,8 +61,9 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
             return [];
         return
         [
-            .. recorded.Except(present).Select(value => $"had {value}"),
-            .. present.Except(recorded).Where(value => !IsNewInImportedRow(value)).Select(value => $"has {value}"),
+            .. recorded.Except(present).Where(value => !IsReplacing(value, "False")).Select(value => $"had {value}"),
+            .. present.Except(recorded).Where(value => !IsNewInImportedRow(value) && !IsReplacing(value, "True"))
+                .Select(value => $"has {value}"),
         ];
     }
 
@@ -71,6 +72,10 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         await api.DisposeAsync();
         await node.DisposeAsync();
     }
+
+    // The guarantor of a late loan can now be replaced.
+    private static bool IsReplacing(string value, string flag) =>
+        value.EndsWith($".canBeReplaced: {flag} {flag}", StringComparison.Ordinal);
 
     // The answer to an import has gained these fields since the recordings.
     private static bool IsNewInImportedRow(string value) => value.Split('.', ':', '[') is ["", "rows", _, var name, ..]

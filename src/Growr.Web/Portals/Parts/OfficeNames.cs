@@ -24,6 +24,10 @@ internal static class OfficeNames
             (rail == PaymentRail.Bank ? visit.BankName(bankAccount ?? OfficeLists.FirstBankAccount) : null)
             ?? visit.Words.Name(rail);
 
+        /// <summary>A transfer's reference, with its bank account where there are several.</summary>
+        public string WithBank(string proof, int? account) =>
+            account is { } number && visit.BankName(number) is { } name ? $"{proof} ({name})" : proof;
+
         /// <summary>Null unless an account of the ledger is one of several bank accounts.</summary>
         public string? BankName(int number) =>
             visit.Organization is { BankAccounts: { Length: > 1 } accounts } ? accounts.NameOf(number) : null;

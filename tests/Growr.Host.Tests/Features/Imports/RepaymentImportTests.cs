@@ -10,6 +10,7 @@ using Growr.Features.Payments;
 using Growr.Features.Statements;
 using Growr.Host.Tests.Features.Accounting;
 using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
@@ -156,6 +157,19 @@ public sealed class RepaymentImportTests(LedgerHouse house)
         Assert.StartsWith($"The transfer \"FT1\" of {payroll.PaidOn:O}", asked.Message, StringComparison.Ordinal);
         Assert.Equal("3000 2000 2000 0", await payroll.RepaidAsync());
         Assert.Equal(Kes("-1800"), await payroll.Lender.BalanceAsync(LedgerAccount.Held));
+    }
+
+    [Fact]
+    public async Task One_corrected_line_does_not_hide_last_months_file()
+    {
+        var payroll = await OpenAsync();
+        await payroll.Lender.ImportMembersAsync("Member number,Name,Phone\n0099,A Stranger,");
+        var list = $"{List}\n14,Chebet Rono,1000";
+        await payroll.PostAsync(list.Replace("99,", "98,").Replace("A Stranger", "Nobody"));
+
+        var again = await payroll.CheckAsync(list, new("FT2", house.Today));
+
+        Assert.Equal("isSeparate", again.Transfer!.Problem!.Field);
     }
 
     [Fact]

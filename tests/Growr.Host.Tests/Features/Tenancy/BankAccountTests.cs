@@ -106,19 +106,22 @@ public sealed class BankAccountTests(LedgerHouse house)
     }
 
     [Fact]
-    public async Task A_closed_account_takes_nothing_new_but_a_repeat_and_a_reversal()
+    public async Task An_account_closes_empty_and_then_takes_only_a_repeat_and_a_reversal()
     {
         var loan = await (await house.FoundAsync()).LendAsync(await Lender.BorrowerAsync());
         await Lender.WithBankAccountsAsync();
         var repayment = new AddRepayment(loan, Kes("700"), PaymentRail.Bank, "R1", IsUnusual: true, BankAccount: Coop);
         var payment = await Lender.Gate.DoAsync(Lender.Admin, "first", repayment);
+        var closing = new SaveBankAccount("Co-op", Coop, IsClosed: true);
 
-        await Lender.AgreeAsync(new SaveBankAccount("Co-op", Coop, IsClosed: true));
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(closing));
+        await Lender.DoAsync(new WithdrawCash(Kes("700"), "CH1", BankAccount: Coop));
+        await Lender.AgreeAsync(closing);
 
         Assert.Equal(payment.Key, (await Lender.Gate.DoAsync(Lender.Admin, "first", repayment)).Key);
         await RefusesAsync(Codes.Validation, Lender.DoAsync(repayment with { Proof = "R2", Amount = Kes("9") }));
         foreach (var admin in (Caller[])[Lender.Admin, Lender.SecondAdmin])
             await Lender.DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false), admin);
-        Assert.Equal(Kes("0"), await Lender.BalanceAsync(LedgerAccount.Of(PaymentRail.Bank, Coop)));
+        Assert.Equal(Kes("-700"), await Lender.BalanceAsync(LedgerAccount.Of(PaymentRail.Bank, Coop)));
     }
 }

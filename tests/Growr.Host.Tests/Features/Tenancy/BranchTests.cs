@@ -45,6 +45,7 @@ public sealed class BranchTests(LedgerHouse house)
         var rows = await Lender.ImportMembersAsync($"{Members}\n0014,Chebet Rono,Nairobi");
 
         Assert.Equal("Completed Completed Completed Refused", string.Join(' ', rows.Select(row => row.Outcome)));
+        Assert.Equal("Amina Otieno moves to the branch \"Awasi\".", rows[0].Warning);
         Assert.Equal(["1 1 0 0 6000", "2 2 2 1 9500", "1 1 1 0 5000"],
             await Task.WhenAll(((int[])[Ahero, Awasi, Katito]).Select(CountsAsync)));
         Assert.Equal([Kes("1000")],
@@ -111,7 +112,11 @@ public sealed class BranchTests(LedgerHouse house)
         await RefusesAsync(Codes.Validation, Lender.DoAsync(new SaveBranch("Ahero", Ahero, IsClosed: true)));
         Assert.Empty((await Lender.AskAsync(new ListMembers(Branch: Awasi))).Edges);
 
+        var row = Assert.Single(await Lender.ImportMembersAsync("Member number,Name,Phone,Branch\n7,Ann New,,Katito"));
+        Assert.Equal(MemberOutcome.Refused, row.Outcome);
+
         await Lender.DoAsync(new AssignBranch([agent.Id], Awasi));
+        await RefusesAsync(Codes.Validation, Lender.DoAsync(new SaveBranch("Awasi", Awasi, IsClosed: true)));
         Assert.Equal(Awasi, (await Lender.LoanAsync(await Lender.LendAsync(await Lender.BorrowerAsync()))).Branch);
     }
 

@@ -55,7 +55,7 @@ public sealed class RepaymentListPageTests(LedgerHouse house)
 
         var preview = await first.UploadAsync(
             Page, "import", RepaymentImportTests.List, "proof=FT1", $"valueDate={payroll.PaidOn:O}");
-        preview.Says("had the same amount for each of these members");
+        preview.Says("had the same amount for most of these members");
         Assert.Matches("(?s)Line 5: No member has.*Missing from the list 1.*Chebet Rono", preview.Text);
         var asked = await first.PostAsync(Page, preview.Form("take"));
         asked.Says("I have checked it: this is a separate payment");

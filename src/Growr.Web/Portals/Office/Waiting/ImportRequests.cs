@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Imports;
 using Growr.Node.Hosting;
+using Growr.Web.Portals.Parts;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
@@ -27,7 +28,8 @@ internal sealed class ImportRequests : IFeature
             };
             var advice = T["Get the list from its payer, and check the statement. To agree, post it too."];
             await inbox.AddAsync(one.ProposedBy,
-                T["A list of repayments of {0} is to be posted: {1}", one.TransferTotal, one.Proof],
+                T["A list of repayments of {0} is to be posted: {1}", one.TransferTotal,
+                    visit.WithBank(one.Proof, one.BankAccount)],
                 RepaymentListPage.PathOf(sent), new InboxDetails(advice, null));
         }
     }
