@@ -45,7 +45,8 @@ internal static class FundingRowRules
     {
         Key = refund.FundingKey, PaymentType = FundingDirection.Outgoing, Amount = refund.Amount, Kind = refund.Kind, FundingId = refund.FundingId,
         IntentId = refund.IntentId, Proof = refund.Proof, ValueDate = refund.ValueDate,
-            OfImportedLoans = refund.OfImportedLoans, WithheldTax = refund.WithheldTax, BankAccount = refund.BankAccount,
+            OfImportedLoans = refund.OfImportedLoans, WithheldTax = refund.WithheldTax,
+            BankAccount = refund.BankAccount,
     }, capital);
 
     public static FundingRow Described(FundingRow row, Capital capital) =>

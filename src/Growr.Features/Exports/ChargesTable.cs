@@ -42,7 +42,8 @@ internal sealed class ChargesTable(Call call, ListReader lists, Func<ProjectKey,
                 Owed(posting, LedgerAccount.LoanTax), premium, posting.Lines[0].Amount.Currency.Code, posting.Reference,
                 .. _names.NumbersOf(posting.LoanKey), loan?.Duration,
                 loan?.Terms is { } terms ? $"{terms.PeriodEvery} {CodeOf(terms.PeriodUnit)}" : null, insured?.IdNumber,
-                insured?.BirthDate, insured?.Gender is { } gender ? CodeOf(gender) : null, _office.BranchOf(posting.Branch),
+                insured?.BirthDate, insured?.Gender is { } gender ? CodeOf(gender) : null,
+                _office.BranchOf(posting.Branch),
             ];
         }
     }

@@ -11,7 +11,7 @@ namespace Growr.Features.Tenancy;
 /// </summary>
 /// <param name="UserIds">IDs of up to 100 accounts.</param>
 /// <param name="Branch">Number of the branch; 0 for the head office.</param>
-[Needs(Act.AssignBorrowers), OnRepeat(Repeat.RunAgain)]
+[Needs(Act.AssignBorrowers), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record AssignBranch(ImmutableArray<ActorId> UserIds, int Branch) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
