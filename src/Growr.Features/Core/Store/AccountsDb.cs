@@ -107,11 +107,12 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
         }
     }
 
-    // The settings share the round trip of the question.
+    // The settings share the round trip of the question. Their text changes, and EF Core would compile each one.
     private async Task RequireHolderAsync(string holder, string settings)
     {
-        var query = $"{PostgresDatabase.HolderQuery}; {settings}";
-        if ((await Database.SqlQueryRaw<string>(query).ToListAsync()).SingleOrDefault() != holder)
+        await using var query = Database.GetDbConnection().CreateCommand();
+        query.CommandText = $"{PostgresDatabase.HolderQuery}; {settings}";
+        if (await query.ExecuteScalarAsync() as string != holder)
             throw new StorageException(new InvalidOperationException("Another process has taken the database."));
     }
 
