@@ -143,7 +143,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public static Loan Empty(EntityId id) => new(id);
 
     public Decision<ILoanEvent> Decide(ILoanCommand command, EventMeta meta) =>
-        GuaranteeConsequences.Of(this, DecideOwn(command, meta), meta);
+        command is EndDay { FromOn: { } first } run
+            ? MissedDays.Decide(this, first, run with { FromOn = null }, meta)
+            : GuaranteeConsequences.Of(this, DecideOwn(command, meta), meta);
 
     private Decision<ILoanEvent> DecideOwn(ILoanCommand command, EventMeta meta) => command switch
     {

@@ -194,7 +194,10 @@ public static class LoanCommands
         /// <summary>The next working day, if the day was a day off from which due dates move.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? NextWorkingOn { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { NextWorkingOn = null };
+        /// <summary>The working days from this one on are over too, and are ended first, one after the other.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? FromOn { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { NextWorkingOn = null, FromOn = null };
     }
 
     /// <summary>A day that is over was a holiday. The sender has checked the approval.</summary>

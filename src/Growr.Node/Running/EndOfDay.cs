@@ -44,10 +44,16 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         var (books, calendar, version) = (node.BooksOf(tenant), BusinessDay.IdOf(tenant), 0L);
         var lists = await CaughtUpAsync(stop);
         var open = Open(books, lists, last);
+        var inRuns = first < last ? await InRunsAsync(lists, last) : [];
+        var runEnd = first.AddDays(-1);
         for (var on = first; on <= last; on = on.AddDays(1))
         {
+            // These loans go ahead of the business date, so that a crash leaves none of them behind it.
+            if (on > runEnd)
+                await EndRunAsync(inRuns, on, runEnd = RunEnd(on, last), stop);
             var awake = open.Where(one => one.From <= on).Select(one => one.Id);
-            await EndAsync(awake.Union(MovedBy(lists, on)), on, stop);
+            var aged = inRuns.Where(loan => loan.Value <= runEnd).Select(loan => loan.Key);
+            await EndAsync(awake.Union(MovedBy(lists, on)).Except(aged), on, stop);
             // Senior terms are judged by what the day has made of the loans.
             await EndAsync(open.Where(one => one.Id.Kind == EntityKinds.Projects)
                 .Select(one => one.Id with { Kind = EntityKinds.Funding }), on, stop);
@@ -117,38 +123,69 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         }
     }
 
+    /// <summary>The running loans that can end many days at once, each with the first day that may change it.</summary>
+    private async Task<Dictionary<EntityId, DateOnly>> InRunsAsync(ListReader lists, DateOnly last)
+    {
+        var loans = new Dictionary<EntityId, DateOnly>();
+        if (_unread.Contains("loans"))
+            return loans;
+        var running = lists.Loans(new() { WakesBy = last, IsRunning = true }).ToList();
+        foreach (var project in running.GroupBy(loan => loan.ProjectKey))
+            if (!await SeniorDays.AreJudgedAsync(node, tenant, project.Key))
+                foreach (var loan in project)
+                    loans[LendingGateway.IdOf(tenant, loan.Key)] = loan.WakesOn!.Value;
+        return loans;
+    }
+
+    /// <summary>A month's figures are published when it ends, and a day off moves due dates.</summary>
+    private DateOnly RunEnd(DateOnly first, DateOnly last)
+    {
+        var (on, days) = (first, node.FindOrganization(tenant)?.WorkingDays);
+        while (on < last && on.AddDays(1).Day != 1 && days?.NextAfterDayOff(on) is null)
+            on = on.AddDays(1);
+        return on;
+    }
+
+    private Task EndRunAsync(
+        Dictionary<EntityId, DateOnly> loans, DateOnly first, DateOnly last, CancellationToken stop) =>
+        EndAsync(loans.Keys.Where(id => loans[id] <= last), last, stop, id => loans[id] > first ? loans[id] : first);
+
     /// <summary>A day off also moves instalments that are paid, whose loans would sleep through it.</summary>
     private List<EntityId> MovedBy(ListReader lists, DateOnly on) =>
         node.FindOrganization(tenant)?.WorkingDays?.NextAfterDayOff(on) is null || _unread.Contains("loans")
             ? []
             : [.. lists.LoansDueOn(on).Select(loan => LendingGateway.IdOf(tenant, loan.Key))];
 
-    private async Task EndAsync(IEnumerable<EntityId> entities, DateOnly on, CancellationToken stop)
+    private async Task EndAsync(
+        IEnumerable<EntityId> entities, DateOnly on, CancellationToken stop, Func<EntityId, DateOnly>? fromOn = null)
     {
         foreach (var some in entities.Where(id => !_late.ContainsKey(id)).Chunk(AheadOfBooksMax))
         {
-            await EndEachAsync(some, on, stop);
+            await EndEachAsync(some, on, fromOn, stop);
             if (some.Length == AheadOfBooksMax) await CaughtUpAsync(stop);
         }
     }
 
-    private Task EndEachAsync(EntityId[] entities, DateOnly on, CancellationToken stop) => Parallel.ForEachAsync(
+    private Task EndEachAsync(
+        EntityId[] entities, DateOnly on, Func<EntityId, DateOnly>? fromOn, CancellationToken stop) =>
+        Parallel.ForEachAsync(
         entities, new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax, CancellationToken = stop }, async (id, _) =>
         {
             var ending = id.Kind switch
             {
                 EntityKinds.Intents => IntentMoney.EndDayAsync(node, id, CommandOf(on), on),
                 EntityKinds.Funding => SeniorDays.EndAsync(node, id, CommandOf(on), on),
-                _ => node.Entities.Send(EndOf(id, on)),
+                _ => node.Entities.Send(EndOf(id, on, fromOn?.Invoke(id))),
             };
             if (await ending is Replies.Refused refused) _late[id] = refused.Refusal;
         });
 
-    private IEntityCommand EndOf(EntityId id, DateOnly on) => id.Kind switch
+    private IEntityCommand EndOf(EntityId id, DateOnly on, DateOnly? fromOn) => id.Kind switch
     {
         EntityKinds.Loans => new LoanCommands.EndDay(id, CommandOf(on), ActorId.System, on)
         {
             NextWorkingOn = node.FindOrganization(tenant)?.WorkingDays?.NextAfterDayOff(on),
+            FromOn = fromOn,
         },
         EntityKinds.Payments => new PaymentCommands.ExpirePayment(id, CommandOf(on), ActorId.System),
         EntityKinds.Projects => new ProjectCommands.EndDay(id, CommandOf(on), ActorId.System, on),

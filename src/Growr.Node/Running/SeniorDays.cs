@@ -8,6 +8,20 @@ namespace Growr.Node.Running;
 /// <summary>Ends a day for the account of a project with senior terms.</summary>
 internal static class SeniorDays
 {
+    /// <summary>Whether each day must find the project's loans as they were on it. True if its account is silent.
+    /// </summary>
+    public static async Task<bool> AreJudgedAsync(GrowrNode node, TenantId tenant, ProjectKey project)
+    {
+        try
+        {
+            return await node.Funding.Find(tenant, project) is { Senior: not null };
+        }
+        catch (Exception fault) when (fault is AskTimeoutException or StorageException)
+        {
+            return true;
+        }
+    }
+
     public static async Task<CommandReply> EndAsync(GrowrNode node, EntityId funds, CommandId command, DateOnly on)
     {
         var (tenant, project, next) = (funds.Tenant, new ProjectKey(funds.Key), on.AddDays(1));

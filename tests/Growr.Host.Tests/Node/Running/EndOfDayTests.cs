@@ -51,7 +51,7 @@ public sealed class EndOfDayTests(ToldFolder told)
     }
 
     [Fact, Slow]
-    public async Task A_loan_is_left_alone_until_its_due_date_and_ages_on_each_day_after_it()
+    public async Task A_loan_is_left_alone_until_its_due_date_and_ages_once_for_the_missed_days_after_it()
     {
         await using var house = new Features.Loans.LendingHouse();
         await house.InitializeAsync();
@@ -65,7 +65,7 @@ public sealed class EndOfDayTests(ToldFolder told)
         Assert.Contains((id, dueOn), days.Open(node.BooksOf(tenant), lists, dueOn));
 
         await days.CloseAsync(house.Clock.Today, dueOn.AddDays(3), TestContext.Current.CancellationToken);
-        Assert.Equal([1, 2, 3], node.Journal.ReadOf([id], long.MaxValue).Select(stored => stored.Event)
+        Assert.Equal([3], node.Journal.ReadOf([id], long.MaxValue).Select(stored => stored.Event)
             .OfType<LoanEvents.LoanAged>().Select(aged => aged.DaysPastDue));
     }
 
