@@ -13,6 +13,10 @@ namespace Growr.Actors.Accounting;
 /// </summary>
 internal sealed class BookingDays(BookingCalendar calendar, Func<PaymentKey, (PaymentRail, string?)>? transferOf)
 {
+    // A pause, and the undoing of a write-off or an import, count from the day of their entry. A write-off for a closed
+    // month, and the undoing of a new plan or a pause, count from the first open day. If the month of a write-off is
+    // closed, payments stay recoveries until the day on which it is undone.
+
     // For the value date of each reversed payment, the day until which that payment counts.
     private readonly Dictionary<DateOnly, DateOnly> _countedUntil = [];
     private DateOnly _earliest, _correctedOn, _statusOn;

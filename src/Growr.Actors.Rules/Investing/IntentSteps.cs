@@ -13,6 +13,8 @@ namespace Growr.Actors.Investing;
 /// </summary>
 internal static class IntentSteps
 {
+    // A reversed transfer moves the status back. The lender can withdraw its offer until the investor has signed.
+
     /// <summary>More versions of one contract nobody needs.</summary>
     public const int ContractsMax = 50;
 

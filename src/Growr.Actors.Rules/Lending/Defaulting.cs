@@ -6,6 +6,8 @@ namespace Growr.Actors.Lending;
 /// </summary>
 internal static class Defaulting
 {
+    // A loan shows the day on which its default was declared. The export of a past day uses the days of the money.
+
     public static bool StandsAfter(Loan loan, LoanAccount account, DateOnly day) =>
         Course(loan, account, day).LastOrDefault() is not null;
 

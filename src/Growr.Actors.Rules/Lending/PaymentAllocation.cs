@@ -8,6 +8,8 @@ namespace Growr.Actors.Lending;
 /// last when the payment settles the loan.</summary>
 internal static class PaymentAllocation
 {
+    // Splitting a day's payment does not change its effect.
+
     public static LoanAccount Apply(LoanAccount account, AccountFact.Repaid payment)
     {
         var (on, before) = (payment.On, account.Deposited);

@@ -8,6 +8,9 @@ namespace Growr.Actors.Lending;
 /// </summary>
 public static class Premiums
 {
+    // A new plan, a write-off and an import add no charge and refund none. A loan whose principal was waived gets no
+    // refund.
+
     extension(LoanAccount account)
     {
         /// <summary>The premium of the whole months of the first plan that were left at the settlement.</summary>

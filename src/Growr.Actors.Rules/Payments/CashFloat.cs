@@ -12,6 +12,9 @@ namespace Growr.Actors.Payments;
 public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
     : IAggregate<CashFloat, ICashFloatCommand, ICashFloatEvent>
 {
+    // Deposits, withdrawals, transfers and held money use up their reference. Other manual entries can repeat one, but
+    // not with the same day and amount.
+
     public const int ReferenceLengthMax = 140;
 
     /// <summary>In place of a person, for the organization's own cash, which it draws from the bank for payouts.

@@ -8,6 +8,8 @@ namespace Growr.Actors.Statements;
 /// </summary>
 internal sealed class RowAmounts(Columns columns, Amounts amounts, Currency usual)
 {
+    // "n/a" means zero only in a column of debits or credits, and only if the other one has the amount.
+
     private readonly bool _hasBoth = columns[StatementColumn.MoneyIn] >= 0 || columns[StatementColumn.MoneyOut] >= 0;
     private bool _hasMinus;
     private bool _hasPlainDebit;

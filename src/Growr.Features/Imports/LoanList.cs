@@ -42,6 +42,10 @@ internal sealed record ListedLoan(
 /// <param name="on">The day of the balances.</param>
 internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on)
 {
+    // A row without a balance owes its amount less "Principal paid". A row with a total must add up to it. Interest is
+    // not calculated for a flat or late loan whose principal differs from its schedule, because some of that interest
+    // may be paid.
+
     private readonly ListedTerms _terms = new(project, currency);
     private readonly ListedLabels _labels = new(project, currency);
 

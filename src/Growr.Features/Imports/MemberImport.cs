@@ -69,6 +69,8 @@ internal sealed class MemberImport(
     GrowrNode node, MemberImports memberImports, People people, Groups groups, FileStore files,
     GuaranteeLimits limits, Branches branches)
 {
+    // A row without a phone needs a member number if somebody else has the same name.
+
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
     private static readonly ListForm WithFiles = LimitColumn.AddedTo(FileColumns.Form);

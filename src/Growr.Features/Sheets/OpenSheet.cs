@@ -17,6 +17,8 @@ namespace Growr.Features.Sheets;
 [Needs(Act.CollectCash), OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record OpenSheet(string GroupId, DateOnly On) : Command<ShownSheet>
 {
+    // A repaid loan keeps its line while its borrower owes guarantors.
+
     protected override Task<ShownSheet> RunAsync(Call call) =>
         call.Get<Groups>().Turns.RunAsync([$"{call.Tenant}/{GroupId}"], () => OpenAsync(call));
 

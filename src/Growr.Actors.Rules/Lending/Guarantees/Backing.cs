@@ -6,6 +6,8 @@ namespace Growr.Actors.Lending;
 /// </summary>
 internal static class Backing
 {
+    // A loan whose arrears a guarantor has paid never counts as repaid on time.
+
     public static bool IsAtRisk(LoanAccount account, DateOnly on) =>
         account is { BackedOn: not null, IsRepaid: false } && !(KeptOn(account) <= on);
 
