@@ -9,6 +9,7 @@ namespace Growr.Features.Newcomers;
 /// Stores and decides the requests of newcomers. Storing never looks at the accounts, and its limits come before the
 /// search for the same number, so no answer shows who is a member or who has asked.
 /// </summary>
+// An IP address's requests are counted for each UTC day, and loopback has no limit.
 internal sealed class JoinRequests(GrowrNode node, AccountsStore store, AccountKeys keys, AttemptLimits limits)
 {
     /// <summary>For each organization, counted apart for borrowers and investors.</summary>

@@ -12,6 +12,7 @@ namespace Growr.Features.Nostr;
 /// Brings waiting events to relays. Each organization has two queues, so that the relays which givers name do not delay
 /// its posts. Sending an event twice does no harm.
 /// </summary>
+// A post counts as published once one relay has it. The other relays are tried for a day.
 internal sealed class Courier(
     GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays, IMeterFactory meters)
     : DueQueue<CourierKey, EventRow>("nostr-events", EventsPerRound, store, node.Settings.Clock)

@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Nostr;
 
 /// <summary>Keeps the profile of a project equal to what the public sees of it.</summary>
+// Renaming a project keeps its Lightning address.
 internal sealed class Profiles(
     GrowrNode node, AccountsStore store, NostrSettings settings, ProjectIdentities identities, People people,
     GiftInvoices gifts, Courier courier)

@@ -9,6 +9,7 @@ namespace Growr.Features.Rails;
 /// invoices: those that it has given stay watched.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
+// A disconnected wallet's addresses stay watched for ever, and its invoices until a day after they expire.
 [Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.OwnAnswer)]
 internal sealed record DisconnectRail(string Provider) : Command<RailView>
 {

@@ -10,6 +10,7 @@ using Growr.Features.Credentials;
 namespace Growr.Features.Network.Partners;
 
 /// <summary>The asking side of <c>present</c>. The key that a keeper holds counts here as a wallet's key.</summary>
+// The link outlasts the removal of its keeper as a partner, so adding that partner again restores it.
 internal sealed class Keepers(
     GrowrNode node, PartnerList partners, PartnerLine line, RecordNotes notes, NetworkMetrics metrics) : IKeepers
 {

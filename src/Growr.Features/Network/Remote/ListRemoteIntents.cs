@@ -4,6 +4,7 @@ namespace Growr.Features.Network.Remote;
 
 /// <summary>Your investments on other nodes, oldest first, as they were last heard.</summary>
 /// <param name="Refresh">True to visit your lenders now. The answer does not wait for that.</param>
+// Successive investments in one project share an ID.
 [Named("remoteIntents"), Needs(Act.HandleIntents), ForKeys(ApiRight.ReadInvestments)]
 internal sealed record ListRemoteIntents(bool Refresh = false) : ListQuery<Page<RemoteIntentView>>
 {

@@ -8,6 +8,7 @@ namespace Growr.Features.Network.Watching;
 /// in `networkOrganizations`.
 /// </summary>
 /// <param name="OrganizationDid">DID of the organization.</param>
+// The figures of a lender that is no longer listed still count.
 [Named("reputation"), Anyone, Costly]
 internal sealed record GetReputation(string OrganizationDid) : Query<Reputation?>
 {

@@ -13,6 +13,9 @@ namespace Growr.Features.Network.Witnessing;
 /// Verifies conflicts, keeps one for each book, and has each passed on once. A proof that a former host may have made
 /// is set aside instead, and is not passed on, because earlier releases would count it.
 /// </summary>
+// At first sight, and after a restore, this node may be at a former host. So only its trusted mirrors can prove a
+// conflict until they have answered, for at most an hour, and for as long as OTHER_HOST then lasts. Another proof
+// counts when the host is confirmed.
 internal sealed class Conflicts(
     OwnNetwork network,
     KnownOrganizations organizations,

@@ -6,6 +6,7 @@ using Growr.Features.Relays;
 namespace Growr.Features.Nostr.Gifts;
 
 /// <summary>Once a zap counts, signs its public receipt and the private message to the giver.</summary>
+// The receipt goes to at most five of the public relays that the zap request names. The message is always in English.
 internal sealed class GiftReceipts(
     GrowrNode node, AccountsStore store, ProjectIdentities identities, RelayDialer relays, Courier courier)
     : ICapitalListener

@@ -9,6 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>Hands what a payout has stored to its rail, if its rules allow that, and asks a hot wallet.</summary>
+// Once the first of two admins has asked to stop a sent Lightning payout, it is not tried again.
 internal sealed class PayoutSender(
     GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports,
     AccountsStore store, DollarPegs pegs)

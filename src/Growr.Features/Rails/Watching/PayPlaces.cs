@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>Gives payers addresses and invoices, with quotes. Nobody sees one before it is stored as watched.</summary>
+// A replacement of a Bitcoin transaction keeps its quote if it spends one of the same coins and pays the same address.
 internal sealed class PayPlaces(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, ExchangeRates rates, AccountsStore store,
     AccountKeys keys, RailReports reports, DollarPegs pegs)

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>What the rail is called, what it asks for, and its adapters.</summary>
+// Below 50,000 sat, the QR code of a payment link has only the Lightning invoice.
 internal sealed class BitcoinRail(
     BitcoinSettings options, GrowrNode node, AccountsStore store, Lazy<Wallets> wallets, ILogger<BitcoinRail> log)
     : IWatchedRail, IHasTargets, IDisposable

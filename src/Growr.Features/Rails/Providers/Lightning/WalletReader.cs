@@ -5,6 +5,9 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>Polls a wallet for our paid invoices, for all money that left, and for what it does not identify.</summary>
+// Money that the node has not invoiced shows as a surplus, or needs review if the balance cannot be read. An entry
+// without both its hash and its invoice needs review too. If it is identified later, it is posted, and any entry by
+// hand for it is reversed.
 internal sealed class WalletReader(INwcClient client, string mark, TimeProvider clock)
 {
     private readonly OpenInvoices _open = new(client);

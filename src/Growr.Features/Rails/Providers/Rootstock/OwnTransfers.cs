@@ -3,6 +3,7 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Providers.Rootstock;
 
 /// <summary>Which transfers concern an organization, and in which direction.</summary>
+// The office's own transfers of gas below 0.00005 RBTC are ignored. Other amounts below that need review.
 internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> places)
 {
     /// <summary>Less RBTC than this may be gas that the office has sent, so no payer is asked for less.</summary>
