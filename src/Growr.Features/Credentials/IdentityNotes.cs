@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity;
@@ -31,6 +32,15 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
                 .Where(identity => identity.Kind != IdentityKind.Document)
                 .Select(identity => identities.HashOf(tenant, identity)));
 
+    /// <summary>Who a borrower is who has not applied: by her record's credentials, or else by her account.</summary>
+    public async Task<List<string>> OfRecordAsync(EntityId id, CreditRecordView record, string accountName)
+    {
+        var hashes = await HashesAsync(id.Tenant, project: default, answer: null, await KeptAsync(id, record));
+        if (!new IdentityMarks(hashes).AreIdentifying)
+            hashes.Add(identities.HashOf(id.Tenant, KycIdentity.OfAccount(accountName)));
+        return hashes;
+    }
+
     /// <summary>What <see cref="NoteAsync"/> would note. Without an answer, only what is kept counts.</summary>
     public async Task<List<string>> HashesAsync(
         TenantId tenant, ProjectKey project, ShownCredentials? answer, IEnumerable<HeldCredential> kept)
@@ -54,6 +64,20 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
 
         bool IsTrusted(PresentedCredential one) => named.Any(did => verifiers.AreOne(did, one.Issuer))
             || trusted.Trusts(one.Issuer, "kyc", IssuerLevel.Network, project, one.IssuedAt, now);
+    }
+
+    private async Task<ImmutableArray<HeldCredential>> KeptAsync(EntityId id, CreditRecordView record)
+    {
+        try
+        {
+            using var opened = record.Credentials.IsEmpty ? null : await node.Wallets.OpenAsync(id, record);
+            return opened?.Credentials ?? [];
+        }
+        catch (CryptographicException)
+        {
+            // A restore can lose the key of a record. The account's name is then all that is known.
+            return [];
+        }
     }
 }
 

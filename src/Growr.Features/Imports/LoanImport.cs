@@ -1,3 +1,4 @@
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
@@ -5,6 +6,8 @@ using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
 
@@ -14,7 +17,7 @@ namespace Growr.Features.Imports;
 internal sealed class LoanImport(
     GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, Subjects subjects, AccountKeys keys,
     People people, PeopleIndex index, MemberImports members, ApplicantLocks applicants, LoanLookup lookup,
-    Gate gate, ListedGuarantors guarantors)
+    Gate gate, ListedGuarantors guarantors, Identities identities, IdentityNotes notes, AccountsStore store)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
@@ -295,7 +298,10 @@ internal sealed class LoanImport(
         using var names = await node.Wallets.NamesAsync(id, record) ?? throw Borrowers.Erased;
         using var applicant = new Applicant(node, by, (id, record), names, run.Project);
         await applicant.NoteProjectAsync();
-        await subjects.NoteAsync(tenant, applicant.Subject, borrower.Id);
+        var known = new IdentityMarks(await identities.OfAsync(borrower.Id));
+        var hashes = known.HaveName ? [] : await notes.OfRecordAsync(id, record, borrower.Name);
+        await store.WriteAsync(
+            [subjects.Noting(tenant, applicant.Subject, borrower.Id), .. Identities.Noting(borrower.Id, hashes)]);
         foreach (var row in loans)
         {
             var number = row.Import!.Application.Reference is { } typed

@@ -23,6 +23,9 @@ public sealed class IdentityMarks(IReadOnlyCollection<string> marks)
     /// <summary>Whether a credential has shown a name and a birth date.</summary>
     public bool AreIdentifying => marks.Any(mark => mark[0] == ProvenName);
 
+    /// <summary>Whether any name is noted, at least that of the account.</summary>
+    public bool HaveName => marks.Any(mark => mark[0] is ProvenName or AccountName);
+
     /// <summary>The marks without their signs. Accounts that can find each other have one in common.</summary>
     public IEnumerable<string> Hashes =>
         marks.Select(mark => mark.TrimStart(Likeness, ProvenName, AccountName, ShortName));

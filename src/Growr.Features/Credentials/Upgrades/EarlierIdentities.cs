@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Security.Cryptography;
-using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
@@ -8,8 +5,7 @@ using Growr.Features.Loans;
 namespace Growr.Features.Credentials;
 
 /// <summary>
-/// Notes the borrowers whose loans came without a name: imported ones, and those of earlier releases. Check 16 then
-/// finds them by the identity credentials in their records, or else by the names of their accounts.
+/// Notes the borrowers whose loans came without a name, in earlier releases. Check 16 then finds them.
 /// </summary>
 internal sealed class EarlierIdentities(
     GrowrNode node, Identities identities, IdentityNotes notes, UserAccounts users, ApplicantLocks applicants)
@@ -38,23 +34,6 @@ internal sealed class EarlierIdentities(
         if (await node.Wallets.Find(id) is not { IsErased: false } record
             || await users.FindAsync(person) is not { } user)
             return;
-        var hashes = await notes.HashesAsync(tenant, project: default, answer: null, await KeptAsync(id, record));
-        if (!new IdentityMarks(hashes).AreIdentifying)
-            hashes.Add(identities.HashOf(tenant, KycIdentity.OfAccount(user.Name)));
-        await identities.NoteAsync(person, hashes);
-    }
-
-    private async Task<ImmutableArray<HeldCredential>> KeptAsync(EntityId id, CreditRecordView record)
-    {
-        try
-        {
-            using var opened = record.Credentials.IsEmpty ? null : await node.Wallets.OpenAsync(id, record);
-            return opened?.Credentials ?? [];
-        }
-        catch (CryptographicException)
-        {
-            // A restore can lose the key of a record. The account's name is then all that is known.
-            return [];
-        }
+        await identities.NoteAsync(person, await notes.OfRecordAsync(id, record, user.Name));
     }
 }

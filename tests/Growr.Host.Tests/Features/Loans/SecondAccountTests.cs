@@ -7,9 +7,12 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Features.Credentials;
+using Growr.Features.Imports;
 using Growr.Features.Loans;
 using Growr.Features.Origination;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Lending;
@@ -99,6 +102,21 @@ public sealed class SecondAccountTests(LendingHouse house) : IAsyncLifetime
         await Identities.NoteAsync(first.Id, documents);
 
         await house.Gate.Get<EarlierIdentities>().RunNowAsync(_lender.Tenant);
+        Assert.Empty(await Identities.NamelessAsync(_lender.Tenant));
+        var loan = await _lender.ApplyAsync(await MemberAsync(null, null), _lender.Project);
+        Assert.Equal([IdentityMarks.Namesake], Waiting(loan));
+    }
+
+    [Fact]
+    public async Task An_imported_loan_is_found_at_once()
+    {
+        var today = await house.Node.TodayAsync(_lender.Tenant);
+        await _lender.ImportMembersAsync("Member number,Name,Phone\n7,Wekesa Halima,0722410007");
+        await _lender.ImportLoansAsync(
+            "Member number,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date\n"
+            + $"7,6000,{today.AddDays(-3):O},6,6000,0,{today.AddDays(-3).AddMonths(1):O}",
+            ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = _lender.Project, On = today });
+
         Assert.Empty(await Identities.NamelessAsync(_lender.Tenant));
         var loan = await _lender.ApplyAsync(await MemberAsync(null, null), _lender.Project);
         Assert.Equal([IdentityMarks.Namesake], Waiting(loan));
