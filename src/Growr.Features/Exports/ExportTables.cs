@@ -62,7 +62,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         // The cash basis moves lines within each posting, so it cannot be made from the sums of a report.
         async Task<List<AccountBalance>> BalancesAsync() =>
             view == default && until.Year >= 2000 && from <= until && from <= await call.TodayAsync()
-                ? (await call.Get<PeriodCounts>().FinishAsync(call.Organization, from, until).WaitAsync(stop)).Accounts
+                ? await call.Get<PeriodCounts>().BalancesAsync(call.Organization, from, until).WaitAsync(stop)
                 : (await OpenAsync()).Balances(from, until, stop);
 
         // Months that were closed before release 2.0.0 keep their files.

@@ -63,6 +63,21 @@ internal sealed class PeriodCounts(
             organization.Id, stop => RunAsync(organization, from, last, isToClose: false, stop));
     }
 
+    /// <summary>The trial balance. A month that was closed before release 2.0.0 has stored another chart.</summary>
+    /// <exception cref="RefusedError">RATE_LIMITED.</exception>
+    public async Task<List<AccountBalance>> BalancesAsync(Organization organization, DateOnly from, DateOnly until)
+    {
+        var isStored = until == BookingCalendar.EndOfMonth(from)
+            && (await months.PeriodsAsync(organization.Id)).Any(one => one.Until == until && !one.HasEarlierJournal);
+        if (!isStored || await months.ReportAsync(organization.Id, from) is not { } stored)
+            return (await FinishAsync(organization, from, until)).Accounts;
+        return
+        [
+            .. Months.Read<PeriodReport>(stored).Currencies.SelectMany(figures => figures.Accounts)
+                .OrderBy(one => one.Account).ThenBy(one => one.Opening.Currency.Code, StringComparer.Ordinal),
+        ];
+    }
+
     /// <summary>Brings the period's running count up to a reading, on the caller's thread.</summary>
     public PeriodCount CountChanges(
         LedgerReading reading, Organization organization, DateOnly from, DateOnly until, CancellationToken stop)

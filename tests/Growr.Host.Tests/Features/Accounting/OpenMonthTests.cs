@@ -167,6 +167,29 @@ public sealed class OpenMonthTests(LedgerHouse house)
     }
 
     [Fact]
+    public async Task A_closed_month_gives_its_trial_balance_without_a_replay()
+    {
+        await house.FoundAsync();
+        await PayAsync(await LendAsync());
+        await house.PassMonthEndAsync();
+        var (first, last) = (house.MonthEnd.AddDays(1 - house.MonthEnd.Day), house.MonthEnd);
+        await Lender.DoAsync(new ProposeMonthClosing(last));
+        var replayed = (await Lender.Gate.Get<Ledger>().OpenAsync(Organization)).Balances(first, last, default);
+        var (counts, replay) = (Lender.Gate.Get<PeriodCounts>(), new TaskCompletionSource<PeriodCount>());
+        var replaying = counts.Others.FinishAsync(Lender.Tenant, _ => replay.Task);
+        try
+        {
+            Assert.NotEmpty(replayed);
+            Assert.Equal(replayed, await counts.BalancesAsync(Organization, first, last).WaitAsync(Wait.Patience));
+        }
+        finally
+        {
+            replay.SetResult(null!);
+            await replaying;
+        }
+    }
+
+    [Fact]
     public async Task The_counts_of_an_organization_that_is_not_served_here_are_dropped()
     {
         var (gate, gone) = ((await house.FoundAsync()).Gate, new TenantId("gone"));
