@@ -10,10 +10,14 @@ internal record Page<T>(ImmutableArray<Edge<T>> Edges, PageInfo PageInfo) where 
 /// <summary>One page of a list.</summary>
 internal record CountedPage<T> : Page<T> where T : class
 {
-    public CountedPage(Page<T> page, int count) : base(page) => TotalCount = count;
+    private readonly Func<int> _count;
+
+    public CountedPage(Page<T> page, int count) : this(page, () => count) { }
+
+    protected CountedPage(Page<T> page, Func<int> count) : base(page) => _count = count;
 
     /// <summary>Number of items on all pages.</summary>
-    public int TotalCount { get; }
+    public int TotalCount => _count();
 }
 
 /// <summary>One page of a list.</summary>
@@ -22,9 +26,10 @@ internal sealed record SummedPage<T, TTotals> : CountedPage<T> where T : class
     private readonly IEnumerable<TTotals> _totals;
 
     /// <param name="page">The items.</param>
-    /// <param name="count">On all pages.</param>
+    /// <param name="count">On all pages. Called only when somebody asks for it.</param>
     /// <param name="totals">Enumerated only when somebody asks for them.</param>
-    public SummedPage(Page<T> page, int count, IEnumerable<TTotals> totals) : base(page, count) => _totals = totals;
+    public SummedPage(Page<T> page, Func<int> count, IEnumerable<TTotals> totals) : base(page, count) =>
+        _totals = totals;
 
     /// <summary>Sums over all pages.</summary>
     public ImmutableArray<TTotals> Totals => [.. _totals];

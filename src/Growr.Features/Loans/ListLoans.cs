@@ -36,7 +36,7 @@ internal sealed record ListLoans(
             call.Needs(Scope.OwnOrganization);
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers or Scope.Self)
             || !call.Node.Has(call.Tenant))
-            return new(this.EmptyPage<LoanView>(), 0, []);
+            return new(this.EmptyPage<LoanView>(), () => 0, []);
         if ((Search ?? BorrowerName) is not null || (BorrowerId ?? AgentId) is not null || Order == LoanOrder.Borrower)
             call.NeedsPeople();
         if (BorrowerId is { } named)
@@ -48,12 +48,12 @@ internal sealed record ListLoans(
         var records = others is [] ? null : await ListedRecords.OfAsync(call, others.Select(key => call.IdOf(key)));
         var shown = await this.ShownAsync(page, async loan =>
             stored.TryGetValue(loan.Key, out var view) ? call.Seen(view) : await records!.LoanAsync(loan.Key));
-        return new(shown, sums.Sum(sum => sum.Count), LoanTotals.Of(sums, dues));
+        return new(shown, () => sums.Sum(sum => sum.Count), LoanTotals.Of(sums, dues));
     }
 
     private LoanOrder Order => OrderBy ?? LoanOrder.Key;
 
-    private async Task<(Page<LoanEntry> Page, List<LoanSum> Sums, Func<IEnumerable<RowSum>?> Dues)> FindAsync(
+    private async Task<(Page<LoanEntry> Page, IEnumerable<LoanSum> Sums, Func<IEnumerable<RowSum>?> Dues)> FindAsync(
         Call call, ListReader lists)
     {
         var filter = new LoanFilter
@@ -71,8 +71,7 @@ internal sealed record ListLoans(
         var query = filter.Query(Order) with { IsDown = Descending };
         var listed = new Listed<LoanEntry>(this, $"{Order}", Tables.Loans, query);
         if (await SearchAsync(call, lists, filter.Query()) is { } found)
-            return (listed.Of(found), found.ConvertAll(one => LoanSum.Of(one.Loan)),
-                () => filter.DuesOf(found.Select(one => one.Loan)));
+            return (listed.Among(found), found.Rows().Select(LoanSum.Of), () => filter.DuesOf(found.Rows()));
         var people = filter.Agent is not null || Order == LoanOrder.Borrower
             ? await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)
             : null;
@@ -83,14 +82,16 @@ internal sealed record ListLoans(
     }
 
     /// <summary>The loans of one borrower, or those that fit what was typed; null if neither is asked for.</summary>
-    private async Task<List<(LoanEntry Loan, PersonEntry? Borrower)>?> SearchAsync(
-        Call call, ListReader lists, RowQuery query)
+    private async Task<Matches<LoanEntry>?> SearchAsync(Call call, ListReader lists, RowQuery query)
     {
         var (search, name) = (SearchText.Of(Search), SearchText.Folded(BorrowerName ?? "").Trim());
         // The number that an imported loan had before leads to its key, and is in no book.
         var numbered = Search is null ? null : call.Get<LoanLookup>().ImportedKeyOf(call.Tenant, Search);
         if (call.Scope == Scope.Self)
-            return [.. (await OwnAsync(call, lists, query)).Where(Fits)];
+        {
+            var own = (await OwnAsync(call, lists, query)).Where(Fits).ToList();
+            return new(own.ConvertAll(one => one.Item1), _ => own);
+        }
         List<Clue> clues = [.. search?.Clues ?? []];
         if (name.Length > 0)
             clues.Add(Clue.OfName(name));
@@ -99,14 +100,14 @@ internal sealed record ListLoans(
         var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
         if (BorrowerId is null && name is ""
             && await LoanRefSearch.FindAsync(call, lists, query, Search) is [_, ..] referred)
-            return [.. people.WithOwners([.. referred])];
+            return new([.. referred], people.WithOwners);
         var loans = BorrowerId is { } id
             ? people.RowsOf(Tables.Loans, query, [id])
             : people.Candidates(Tables.Loans, query, clues).UnionBy(
                 lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()])), one => one.Id);
-        var found = people.WithOwners([.. loans]).Where(Fits).ToList();
-        return found is [] && BorrowerId is null && name is ""
-            ? [.. people.WithOwners(await AgreementSearch.FindAsync(call, lists, query, Search))]
+        var found = new Matches<LoanEntry>([.. loans], some => people.WithOwners(some).Where(Fits));
+        return BorrowerId is null && name is "" && found.IsEmpty
+            ? new([.. await AgreementSearch.FindAsync(call, lists, query, Search)], people.WithOwners)
             : found;
 
         bool Fits((LoanEntry, PersonEntry?) one) => one is var (loan, borrower)

@@ -36,14 +36,14 @@ internal sealed record ListPayments(
     protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
     {
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers) || !call.Node.Has(call.Tenant))
-            return new(this.EmptyPage<PaymentView>(), 0, []);
+            return new(this.EmptyPage<PaymentView>(), () => 0, []);
         if (Search is not null || Order == PaymentOrder.Borrower)
             call.NeedsPeople();
         var (page, sums) = await FindAsync(call, await call.Node.ListsAsync(call.Tenant));
         var records = await ListedRecords.OfAsync(call, page.Edges.Select(edge => call.IdOf(edge.Node.Key)));
         var shown = await this.ShownAsync(page, async payment =>
             await records.PaymentAsync(payment.Key) is { } found ? await SafeToPayAsync(call, found) : null);
-        return new(shown, sums.Sum(sum => sum.Count), PaymentTotals.Of(sums));
+        return new(shown, () => sums.Sum(sum => sum.Count), PaymentTotals.Of(sums));
     }
 
     /// <summary>Programs pay from this list, so it has no target for money that they must not send.</summary>
@@ -59,7 +59,7 @@ internal sealed record ListPayments(
 
     private PaymentOrder Order => OrderBy ?? PaymentOrder.Key;
 
-    private async Task<(Page<PaymentEntry> Page, List<PaymentSum> Sums)> FindAsync(Call call, ListReader lists)
+    private async Task<(Page<PaymentEntry> Page, IEnumerable<PaymentSum> Sums)> FindAsync(Call call, ListReader lists)
     {
         var (filter, search) = (FilterFor(call), SearchText.Of(Search));
         var query = filter.Query(Order) with { IsDown = Descending };
@@ -71,9 +71,11 @@ internal sealed record ListPayments(
             : null;
         if (people is not null && search is { Clues: [_, ..] clues })
         {
-            var found = people.WithOwners(people.Candidates(Tables.Payments, filter.Query(), clues))
-                .Where(one => search.Fits(one.Borrower, [one.Row.Amount], one.Row.Sought, one.Row.Key.Value)).ToList();
-            return (listed.Of(found), found.ConvertAll(one => PaymentSum.Of(one.Row)));
+            var found = new Matches<PaymentEntry>(
+                people.Candidates(Tables.Payments, filter.Query(), clues),
+                some => people.WithOwners(some)
+                    .Where(one => search.Fits(one.Borrower, [one.Row.Amount], one.Row.Sought, one.Row.Key.Value)));
+            return (listed.Among(found), found.Rows().Select(PaymentSum.Of));
         }
         var sums = filter.SumsIn(lists).ToList();
         var count = sums.Sum(sum => sum.Count);

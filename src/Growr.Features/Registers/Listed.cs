@@ -44,15 +44,25 @@ internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table
 
     /// <summary>Takes the page from all that a search has found.</summary>
     /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
-    public Page<T> Of(IEnumerable<(T Row, PersonEntry? Person)> found)
+    public Page<T> Of(IEnumerable<(T Row, PersonEntry? Person)> found) => PageOf(Rest(found));
+
+    /// <summary>Tests only as many candidates as the page needs, unless their names give the order.</summary>
+    /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
+    public Page<T> Among(Matches<T> matches) => IsByName
+        ? Of(matches.Among(matches.Candidates))
+        : PageOf(Rest(matches.Candidates.Select(row => (row, (PersonEntry?)null))).Select(one => one.Row)
+            .Chunk(Size + 1).SelectMany(matches.Among).Select(one => Placed(one.Row, one.Borrower)));
+
+    /// <summary>The rows behind the cursor, in order.</summary>
+    private IEnumerable<(string Place, T Row)> Rest(IEnumerable<(T Row, PersonEntry? Person)> found)
     {
         var (after, sign) = (After(), query.IsDown ? -1 : 1);
         var sorted = Comparer<(string Place, string Id)>.Create((one, other) => sign * (one.Place == other.Place
             ? string.CompareOrdinal(one.Id, other.Id)
             : string.CompareOrdinal(one.Place, other.Place)));
-        return PageOf(found.Select(one => Placed(one.Row, one.Person))
+        return found.Select(one => Placed(one.Row, one.Person))
             .Where(one => after is not { } last || sorted.Compare((one.Place, one.Row.Id), last) > 0)
-            .OrderBy(one => (one.Place, one.Row.Id), sorted));
+            .OrderBy(one => (one.Place, one.Row.Id), sorted);
     }
 
     private (string Place, T Row) Placed(T row, PersonEntry? person) =>
