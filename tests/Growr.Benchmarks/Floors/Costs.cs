@@ -49,7 +49,7 @@ internal static class Costs
     /// <param name="name">Of the side.</param>
     /// <param name="compiled">Methods so far.</param>
     /// <param name="requests">In a block.</param>
-    /// <param name="blocksMax">After these the row is measured anyway, with a warning.</param>
+    /// <param name="blocksMax">After these the row fails, unless the number of blocks is fixed.</param>
     /// <param name="block">Ends when the side is idle.</param>
     /// <param name="blocksMin">These run even if the side is warm before.</param>
     public static async Task WarmAsync(
@@ -64,6 +64,8 @@ internal static class Costs
         }
         Site.Note($"{name}: {(inHundred < 1 ? "warm" : "NOT WARM")} after {blocks * requests} requests and "
             + $"{compiled()} methods, at last {inHundred:0.0} in 100 requests");
+        if (inHundred >= 1 && blocksMax > blocksMin)
+            throw new InvalidOperationException($"{name} goes on compiling.");
     }
 
     /// <summary>Does some things with all clients at once.</summary>

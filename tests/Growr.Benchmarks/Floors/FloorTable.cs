@@ -21,7 +21,7 @@ internal static class FloorTable
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
         that gives each sync a fixed time. The groups whose names begin with tenants need Node.js, and
-        those with tenants-sleep also need dotnet-gcdump and two hours.
+        those with tenants-sleep also need dotnet-gcdump and two hours. The group catch-up needs libfaketime.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -92,6 +92,8 @@ internal static class FloorTable
         ["report"] = MonthRows.ReportAsync,
         ["waits"] = DiskRows.WaitsAsync,
         ["slow-disk"] = DiskRows.RatesAsync,
+        ["catch-up"] = CatchUpRows.BesideOneMidnightAsync,
+        ["known-work"] = KnownWorkRows.BesideReleasedAsync,
         ["looks"] = MonthRows.LooksAsync,
         ["old-lender"] = OldLenderRows.BesideYoungAsync,
         ["apply-http"] = RequestRows.BesideMoleculerAsync,

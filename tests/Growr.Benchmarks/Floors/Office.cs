@@ -70,6 +70,23 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
             throw new InvalidOperationException($"A repayment is {payment}.");
     }
 
+    /// <summary>Imports new members with a running loan each.</summary>
+    public async Task ImportAsync(int loans)
+    {
+        var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().ToOffset(Fill.ZoneOffset).Date);
+        var people = Enumerable.Range(lender.Members + FilledLender.Agents, loans).ToList();
+        await admin.PostAsync("/imports/members?dryRun=false",
+            ["Name,Phone", .. people.Select(one => $"{FilledLender.NameOf(one)},{lender.PhoneOf(one)}")]);
+        await admin.PostAsync($"/imports/loans?dryRun=false&on={today:O}&projectKey={lender.Project(0)}",
+        [
+            "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
+            .. from one in people
+               let due = today.AddDays(1 + one % 27)
+               select $"{lender.PhoneOf(one)},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
+        ]);
+        await ListedAsync(lender.AllLoans + loans);
+    }
+
     public Task TodayAsync() => admin.GetAsync("/office");
 
     /// <summary>The report of the open month, which must differ from the one before.</summary>

@@ -83,6 +83,17 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
         return length;
     }
 
+    /// <summary>Uploads a list.</summary>
+    public async Task PostAsync(string place, IEnumerable<string> lines)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(Nodes[0].Endpoint, place));
+        request.Headers.Authorization = new("Bearer", _access);
+        request.Content = new StringContent(string.Join('\n', lines));
+        using var answer = await Http.SendAsync(request, stop);
+        if (!answer.IsSuccessStatusCode)
+            throw new InvalidOperationException($"{place}: {await answer.Content.ReadAsStringAsync(stop)}");
+    }
+
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request)
     {
         try { return await Http.SendAsync(request, stop); }

@@ -1,0 +1,50 @@
+using Growr.Benchmarks.Fills;
+using Growr.Benchmarks.Workloads.Clustering;
+
+namespace Growr.Benchmarks.Floors;
+
+/// <summary>How long an office waits after its node was off. The library libfaketime moves the node's clock.</summary>
+internal static class CatchUpRows
+{
+    private const int Midnights = 24;
+
+    public static async Task BesideOneMidnightAsync(Bench bench)
+    {
+        var fill = new Fill(bench.Pick(4_000, 50));
+        await RowAsync("first repayment", bench);
+        await RowAsync($"the same on {bench.Released}", await bench.OfReleasedAsync());
+
+        Task RowAsync(string what, Bench side) => new Floor(7, 3.5).RowAsync(
+            $"{what}: {Midnights} missed midnights beside 1", "s",
+            () => Costs.InTurnsAsync([Midnights, 1], bench.Pick(3, 1), days => WaitAsync(side, fill, days)),
+            bench.Stop);
+    }
+
+    /// <summary>Elapsed seconds from the node's first answer until a repayment is confirmed.</summary>
+    private static async Task<double> WaitAsync(Bench bench, Fill fill, int days)
+    {
+        var folder = await bench.CopyOfStartedAsync(fill);
+        var lender = Fill.LendersIn(folder)[0];
+        var token = await File.ReadAllTextAsync(Fill.TokenFile(folder, lender), bench.Stop);
+        var node = await StartLaterAsync(bench, folder, days);
+        var admin = new Client([node], bench.Stop, token);
+        await admin.RenewAsync();
+        await new Office(admin, lender, Fill.TokenFile(folder, lender), bench.Stop).EnterRepaymentAsync(0);
+        var waited = node.Age - node.Started;
+        node.Kill();
+        Directory.Delete(folder, recursive: true);
+        return waited.TotalSeconds;
+    }
+
+    private static async Task<NodeProcess> StartLaterAsync(Bench bench, string folder, int days)
+    {
+        var variables = bench.Site.Variables;
+        variables["LD_PRELOAD"] = await Shell.RunAsync("ls /usr/lib/*/faketime/libfaketimeMT.so.1", [], bench.Stop);
+        variables["FAKETIME"] = $"+{days}d";
+        variables["FAKETIME_DONT_FAKE_MONOTONIC"] = "1";
+        variables["FAKETIME_FORCE_MONOTONIC_FIX"] = "0";
+        var today = TimeProvider.System.GetUtcNow().AddDays(days);
+        try { return await bench.Site.StartAsync(folder, ["--today", $"{today:yyyy-MM-dd}"], bench.Ours); }
+        finally { variables.Clear(); }
+    }
+}
