@@ -1,5 +1,5 @@
 using Growr.Features.Core.Store;
-using Growr.Features.Payments;
+using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Accounting;

@@ -1,6 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Payments;
-using Growr.Features.Payments;
+using Growr.Features.Tenancy;
 
 namespace Growr.Features.Accounting;
 

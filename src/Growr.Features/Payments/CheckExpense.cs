@@ -1,6 +1,7 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 

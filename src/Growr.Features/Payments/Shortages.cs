@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Payments;
+using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 
@@ -26,10 +27,4 @@ internal static class Shortages
                     + $"and the day, or first enter how the money came.");
         }
     }
-}
-
-internal interface IMoneyAccounts
-{
-    /// <summary>What an account held at the end of a day, by the value dates of all that counts now.</summary>
-    Task<Money> BalanceAsync(Call call, LedgerAccount account, Currency currency, DateOnly day);
 }

@@ -2,7 +2,6 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
-using Growr.Features.Payments;
 
 namespace Growr.Features.Tenancy;
 
