@@ -10,14 +10,14 @@ jobs:
   pack:
     needs: test
     runs-on: ubuntu-latest
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
       - run: .ci/pack "$GITHUB_REF_NAME" packages
-      - uses: actions/upload-artifact@v4
-        with:
-          name: packages
-          path: packages
-          if-no-files-found: error
+      - run: gh release create "$GITHUB_REF_NAME" packages/* --verify-tag --notes 'CHANGELOG.md has the upgrade steps.'
+        env:
+          GH_TOKEN: ${{ github.token }}
