@@ -15,8 +15,8 @@ internal interface IMovedIssuers
     /// <summary>Whether a lender of another node has moved, also to a host whose release has no register.</summary>
     Task<bool> HasMovedAsync(string did);
 
-    /// <summary>The moved lender that has or had a DID; null for any other DID.</summary>
-    Task<MovedIssuer?> FindAsync(string did, TenantId asker);
+    /// <summary>For each DID, the moved lender that has or had it; null for any other DID.</summary>
+    Task<Dictionary<string, MovedIssuer?>> FindAsync(IReadOnlyList<string> dids, TenantId asker);
 
     /// <returns>Its entries at these places, or <see cref="RegisterPart.Unread"/>.</returns>
     Task<RegisterPart> AskAsync(MovedIssuer issuer, IReadOnlyCollection<int> places);
@@ -56,9 +56,9 @@ internal sealed class RegisterView(GrowrNode node, TenantId asker)
     /// <summary>Finds which of some issuers are lenders that have moved.</summary>
     public async Task LearnNamesAsync(IEnumerable<string> issuers)
     {
-        foreach (var did in issuers)
-            if (Here(did) is null && !_lenders.ContainsKey(did) && Moved is { } moved)
-                _lenders = _lenders.Add(did, await moved.FindAsync(did, asker));
+        var unknown = issuers.Distinct().Where(did => Here(did) is null && !_lenders.ContainsKey(did)).ToList();
+        if (unknown.Count > 0 && Moved is { } moved)
+            _lenders = _lenders.AddRange(await moved.FindAsync(unknown, asker));
     }
 
     /// <summary>Looks up those credentials that a former host could have signed.</summary>

@@ -21,15 +21,16 @@ internal sealed class MovedIssuers(
     public async Task<bool> HasMovedAsync(string did) =>
         await organizations.FindAnyAsync(did) is { Hosts.KnownMovedAt: not null };
 
-    public async Task<MovedIssuer?> FindAsync(string did, TenantId asker)
+    public async Task<Dictionary<string, MovedIssuer?>> FindAsync(IReadOnlyList<string> dids, TenantId asker)
     {
-        if ((SignedForm.IsDid(did) ? did : await LenderOfAsync(did, asker.Value)) is not { } lender)
-            return null;
-        if (partners.HostedHere(lender) is { } here)
-            return node.FindOrganization(here)!.MovedAt is null ? null : new(lender);
-        return await organizations.FindAnyAsync(lender) is { Manifest.MovedAt: not null } known
-            ? new(lender, SetPartner.ProvenWeb(known.Manifest, known.Node.Domain), known.Hosts.Stays[^1].Since)
-            : null;
+        var lenders = new Dictionary<string, string?>();
+        foreach (var did in dids)
+            lenders[did] = SignedForm.IsDid(did) ? did : await LenderOfAsync(did, asker.Value);
+        var known = await organizations.KnownAmongAsync(lenders.Values.OfType<string>());
+        var moved = new Dictionary<string, MovedIssuer?>();
+        foreach (var (did, lender) in lenders)
+            moved[did] = lender is null ? null : await MovedAsync(lender, known.Contains(lender));
+        return moved;
     }
 
     public async Task<RegisterPart> AskAsync(MovedIssuer issuer, IReadOnlyCollection<int> places)
@@ -46,6 +47,15 @@ internal sealed class MovedIssuers(
         {
             return RegisterPart.Unread;
         }
+    }
+
+    private async Task<MovedIssuer?> MovedAsync(string lender, bool isKnown)
+    {
+        if (partners.HostedHere(lender) is { } here)
+            return node.FindOrganization(here)!.MovedAt is null ? null : new(lender);
+        return isKnown && await organizations.FindAnyAsync(lender) is { Manifest.MovedAt: not null } known
+            ? new(lender, SetPartner.ProvenWeb(known.Manifest, known.Node.Domain), known.Hosts.Stays[^1].Since)
+            : null;
     }
 
     // The host is told only where a part begins, or it would learn which of its members applies here.
