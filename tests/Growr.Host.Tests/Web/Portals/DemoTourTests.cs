@@ -39,7 +39,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
             "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
             "/office/people/{Id}/card", "/office/sheets", "/fund/people", "/fund/people/{Id}",
-            "/fund/people/{Id}/correct", "/pledge",
+            "/fund/people/{Id}/correct", "/pledge", "/office/settings/letter",
             // The demo's office keeps no members' files.
             "/office/retained", "/office/retained/{Id}", "/office/people/{Id}/file", "/me/file",
         ];
