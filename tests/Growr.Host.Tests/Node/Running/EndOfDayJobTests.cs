@@ -100,15 +100,15 @@ public sealed class EndOfDayJobTests(ToldFolder told)
     {
         using var folder = told.Copy();
         using var log = new StringWriter();
-        var clock = new DemoClock(Morning);
+        var clock = new DemoClock(Morning.AddDays(2));
         await using var node = await OwnNode.StartAsync(
             new NodeSettings { DataFolder = folder.Path, Clock = clock, Log = new NodeLog(log) });
         var tenant = node.Organizations[0].Id;
         var id = LendingGateway.IdOf(tenant, node.DefaultedLoanOf(tenant));
         var (first, before) = ((await node.Dates.OfAsync(tenant))!.Value, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
-        // Its answer to the end of the first day is taken by something else.
+        // Its answer to the first run of days, which ends with August, is taken by something else.
         Assert.IsType<Replies.Done>(await node.Lending.Send(new LoanCommands.ProposeCorrection(
-            id, new CommandId($"end-of-day:{first:yyyy-MM-dd}"), new ActorId("admin"), first,
+            id, new CommandId("end-of-day:2026-08-31"), new ActorId("admin"), first,
             new(CorrectionKind.Pause) { FromOn = first.AddDays(-2), UntilOn = first.AddDays(-1) }, "A funeral.")));
 
         await using var days = await CaughtUpAsync(node);
