@@ -19,15 +19,20 @@ internal static class MissedDays
                 return decision;
             if (decision is not Decision<ILoanEvent>.Accepted { Events: var ofDay })
                 continue;
-            if (events is [.., LoanAged before] && ofDay is [LoanAged next, ..] && OnlyCounts(before, next))
-                events.RemoveAt(events.Count - 1);
             events.AddRange(ofDay);
             loan = ofDay.Aggregate(loan, (state, @event) => state.Apply(@event));
         }
-        return events is [] ? AlreadyDone<ILoanEvent>() : Accept<ILoanEvent>([.. events]);
+        return events is [] ? AlreadyDone<ILoanEvent>() : Accept<ILoanEvent>([.. WithoutMereCounts(events)]);
     }
 
-    // A borrower's credit history is renewed at each full week of arrears.
-    private static bool OnlyCounts(LoanAged aged, LoanAged next) => aged.PenaltiesPosted.IsZero
-        && aged.DaysPastDue % 7 != 0 && aged.OverdrawnDueOn is null && next.OverdrawnDueOn is null;
+    // A full week of arrears renews the borrower's credit history, so the last one stays.
+    private static IEnumerable<ILoanEvent> WithoutMereCounts(List<ILoanEvent> events)
+    {
+        var week = events.FindLastIndex(one => one is LoanAged { DaysPastDue: > 0 and var days } && days % 7 == 0);
+        return events.Where((one, at) => at == week || !OnlyCounts(one, events.ElementAtOrDefault(at + 1)));
+    }
+
+    private static bool OnlyCounts(ILoanEvent one, ILoanEvent? next) =>
+        one is LoanAged { PenaltiesPosted.IsZero: true, OverdrawnDueOn: null }
+        && next is LoanAged { OverdrawnDueOn: null };
 }
