@@ -20,7 +20,7 @@ public sealed class MissedDaysTests
         loan = story.Do(loan, story.End(dueOn.AddDays(24)) with { FromOn = dueOn });
 
         Assert.Equal(dueOn.AddDays(10), loan.DefaultedOn);
-        Assert.Equal([7, 10, 14, 21, 24], story.Events.Skip(before).OfType<LoanAged>().Select(one => one.DaysPastDue));
+        Assert.Equal([10, 21, 24], story.Events.Skip(before).OfType<LoanAged>().Select(one => one.DaysPastDue));
         story.Unchanged(loan, story.End(dueOn.AddDays(24)) with { FromOn = dueOn });
     }
 

@@ -37,6 +37,7 @@ internal sealed class PureEntities(WireSerializer wire, bool isOfLastRelease) : 
         LoanEvents.ReservationGranted granted when isOfLastRelease =>
             granted with { HasPresentRules = false, IsByBalance = true },
         LoanEvents.LoanImported imported when isOfLastRelease => imported with { HasPresentRules = false },
+        FundingEvents.FundingAnnounced announced when isOfLastRelease => announced with { IsTentative = false },
         _ => happened,
     };
 

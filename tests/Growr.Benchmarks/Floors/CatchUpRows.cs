@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
 
@@ -29,7 +30,9 @@ internal static class CatchUpRows
         var node = await StartLaterAsync(bench, folder, days);
         var admin = new Client([node], bench.Stop, token);
         await admin.RenewAsync();
-        await new Office(admin, lender, Fill.TokenFile(folder, lender), bench.Stop).EnterRepaymentAsync(0);
+        var payment = await admin.AskAsync(Repay, new { id = Ids.NewRandom(), loan = lender.LoanOf(0) });
+        if (payment.GetProperty("status").GetString() != "CONFIRMED")
+            throw new InvalidOperationException($"The repayment is {payment}.");
         var waited = node.Age - node.Started;
         node.Kill();
         Directory.Delete(folder, recursive: true);
@@ -47,4 +50,10 @@ internal static class CatchUpRows
         try { return await bench.Site.StartAsync(folder, ["--today", $"{today:yyyy-MM-dd}"], bench.Ours); }
         finally { variables.Clear(); }
     }
+
+    private const string Repay = """
+        mutation($id: ID!, $loan: ID!) { addRepayment(
+          commandId: $id, loanKey: $loan, amount: { amount: "100", currency: "KES" }, rail: BANK, proof: "FT1") {
+            status } }
+        """;
 }

@@ -10,6 +10,7 @@ internal static class OfficeWorkload
     public const int Lent = 20;
 
     private const int Rounds = 11;
+    private const int LoansOfListMax = 10_000;
 
     private const string Register = """
         mutation($to: String!, $code: String!) {
@@ -60,14 +61,15 @@ internal static class OfficeWorkload
         var project = (await node.AskAsync(projects, new { })).GetProperty("projects").GetProperty("edges")[0];
         await node.PostAsync("/imports/members?dryRun=false",
             ["Name,Phone", .. people.Select(one => $"Member {one},+25471{one:D7}")]);
-        await node.PostAsync(
-            $"/imports/loans?dryRun=false&on={today:O}&projectKey={project.GetProperty("node").GetProperty("key")}",
-        [
-            "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
-            .. from one in people
-               let due = today.AddDays(one % 10 == 0 ? -9 : 1 + one % 27)
-               select $"+25471{one:D7},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
-        ]);
+        var key = project.GetProperty("node").GetProperty("key");
+        foreach (var some in people.Chunk(LoansOfListMax))
+            await node.PostAsync($"/imports/loans?dryRun=false&on={today:O}&projectKey={key}",
+            [
+                "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
+                .. from one in some
+                   let due = today.AddDays(one % 10 == 0 ? -9 : 1 + one % 27)
+                   select $"+25471{one:D7},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
+            ]);
         var loans = (await node.AskAsync("{ loans { totalCount } }", new { })).GetProperty("loans");
         if (loans.GetProperty("totalCount").GetInt32() != borrowers)
             throw new InvalidOperationException($"The import has left {loans} instead of {borrowers}.");

@@ -16,11 +16,11 @@ internal static class RepaymentListWorkload
     public static async Task<IReadOnlyList<Measurement>> MeasureAsync(string folder, int[] sizes)
     {
         using var node = await RunningNode.StartAsync(folder);
-        await OfficeWorkload.OpenAsync(node, folder, OfficeWorkload.Lent + sizes.Max());
+        await OfficeWorkload.OpenAsync(node, folder, OfficeWorkload.Lent + sizes[0] + sizes.Sum());
         var page = await node.AskAsync($"{{ loans(first: {Singles}) {{ edges {{ node {{ key }} }} }} }}", new { });
         var loans = page.GetProperty("loans").GetProperty("edges").EnumerateArray()
             .Select(edge => edge.GetProperty("node").GetProperty("key").GetString()).ToList();
-        var (entries, expected) = (0, await PaymentsAsync());
+        var (entries, expected, next) = (0, await PaymentsAsync(), OfficeWorkload.Lent);
 
         // The first of each is for compiling.
         await SinglesAsync();
@@ -29,8 +29,6 @@ internal static class RepaymentListWorkload
         foreach (var size in sizes)
             rows.Add(await ListAsync(size));
 
-        if (await PaymentsAsync() != expected)
-            throw new InvalidOperationException("Some rows were not posted.");
         await Console.Error.WriteLineAsync($"addRepayment {single:0.00} ms, "
             + string.Join(", ", sizes.Zip(rows, (size, row) => $"a row of {size} {row:0.00} ms")));
         return
@@ -44,10 +42,11 @@ internal static class RepaymentListWorkload
             var began = Stopwatch.GetTimestamp();
             foreach (var loan in loans)
                 await node.AskAsync(Repay, new { id = $"single-{++entries}", loan, proof = $"ONE{entries}" });
-            expected += loans.Count;
+            await ListedAsync(loans.Count);
             return Stopwatch.GetElapsedTime(began).TotalMilliseconds / loans.Count;
         }
 
+        // Each list has members of its own, whose loans are not in memory yet.
         async Task<double> ListAsync(int size)
         {
             var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime);
@@ -55,9 +54,18 @@ internal static class RepaymentListWorkload
             await node.PostAsync(
                 $"/imports/repayments?dryRun=false&isSeparate=true&proof=LIST{++entries}&valueDate={today:O}"
                 + $"&dueBy={today.AddMonths(1):O}",
-                ["Phone,Amount", .. Enumerable.Range(OfficeWorkload.Lent, size).Select(one => $"+25471{one:D7},10")]);
-            expected += size;
+                ["Phone,Amount", .. Enumerable.Range(next, size).Select(one => $"+25471{one:D7},10")]);
+            next += size;
+            await ListedAsync(size);
             return Stopwatch.GetElapsedTime(began).TotalMilliseconds / size;
+        }
+
+        // A short list is answered before the books have its rows, and a long one is not.
+        async Task ListedAsync(int more)
+        {
+            expected += more;
+            if (await PaymentsAsync() != expected)
+                throw new InvalidOperationException("Some rows were not posted.");
         }
 
         async Task<int> PaymentsAsync() => (await node.AskAsync("{ payments { totalCount } }", new { }))
