@@ -9,6 +9,7 @@ namespace Growr.Actors.Funding;
 /// Only the plan that people read has it. Refunds and covers use <see cref="RepaymentPlan.Of"/>, so the debt is never
 /// paid out, and covers nothing.
 /// </summary>
+// A write-off does not forgive the debt, or the lender could pass its costs to its investors.
 public static class CostDebt
 {
     /// <summary>The repayment plan, in which investors are owed what missing cash has taken from them.</summary>

@@ -37,6 +37,7 @@ internal sealed record PaymentSteps(
         Release: [])
     { Reallocation = [MustFollow(Recollect)] };
 
+    // The repayment itself lowers the held amount, and its reversal restores it, so a crash cannot count it twice.
     private static readonly PaymentSteps FromHeld = Moving(UseHeld, RestoreHeld);
 
     private static readonly PaymentSteps FromCredit = Moving(UseCredit, RestoreCredit);

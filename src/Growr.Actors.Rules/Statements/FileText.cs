@@ -3,6 +3,8 @@ using System.Text;
 namespace Growr.Actors.Statements;
 
 /// <summary>The text of a file, whichever way it was saved. Can be read several times.</summary>
+// The library UTF.Unknown cannot replace this. It guesses from statistics, and misread 5 of 24 two-row lists in
+// Windows-1252, and all in UTF-16 without a byte order mark.
 internal sealed class FileText
 {
     private readonly WatchedFile _file;

@@ -16,6 +16,7 @@ namespace Growr.Features.Funding;
 internal sealed class CashSharing(GrowrNode node, Months months, FundedLoans loans, IEnumerable<ILedgerSource> sources)
     : Job<TenantId>("missing-cash"), ICashSharing
 {
+    // An organization's shares are calculated and stored by one caller at a time.
     private readonly KeyedLock _turns = new();
 
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Days];

@@ -36,6 +36,7 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
             ? (await node.Funding.Find(organization.Id, new(project)))?.Rows
                 .FirstOrDefault(one => one.Row.Key.Value == jws.Payload.Text("fundingKey"))
             : null;
+        // Only a move makes the entry necessary. Otherwise a lender could disown a receipt by going back to a backup.
         var isHeld = entry?.Receipt == Receipt;
         if (organization is null
             ? await node.Get<IMovedIssuers>().HasMovedAsync(did)

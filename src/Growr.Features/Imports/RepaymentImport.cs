@@ -15,6 +15,7 @@ internal sealed class RepaymentImport(
 {
     public static readonly FileUse Use = new("importRepayments", Access.To(Act.MoveLoans)) { IsChange = true };
 
+    // By the transfer's proof, so that a list is divided and posted once.
     private readonly KeyedLock _turns = new();
 
     /// <exception cref="RefusedError">VALIDATION: the list cannot be read. Unless it is a dry run, also its

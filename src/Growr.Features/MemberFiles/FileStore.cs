@@ -13,6 +13,7 @@ namespace Growr.Features.MemberFiles;
 /// </remarks>
 internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys keys) : IIdNumbers
 {
+    // Protects each member's file and its key.
     private readonly KeyedLock _members = new();
 
     public static Refusal NumberIsTaken(string field) =>

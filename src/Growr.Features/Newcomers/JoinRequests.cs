@@ -15,6 +15,7 @@ internal sealed class JoinRequests(GrowrNode node, AccountsStore store, AccountK
     /// <summary>For each organization, counted apart for borrowers and investors.</summary>
     public const int OpenMax = 200;
 
+    // By organization for the limit of open requests, and by request so that each gets one decision.
     private readonly KeyedLock _turns = new();
 
     public static Refusal Closed => new(

@@ -8,6 +8,8 @@ namespace Growr.Features.Origination;
 /// The earlier loan can become late while a top-up waits for its confirmation. A payout that was entered wrongly is
 /// only recorded again.
 /// </summary>
+// A bounced payment can show later that a top-up settled a late loan. The top-up then stays, because its money has left
+// and both agreements are signed.
 internal sealed class LateTopUpGuard(LateTopUps topUps) : IEntryGuard
 {
     public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry)

@@ -6,6 +6,7 @@ namespace Growr.Features.Payments;
 /// <summary>Takes every entry by hand past all guards, so that no use case has to choose among them.</summary>
 internal sealed class HandEntries(IEnumerable<IEntryGuard> guards)
 {
+    // By loan, or by project for capital, so that money is not both entered here and posted by a rail.
     private readonly KeyedLock _turns = new();
 
     /// <summary>Sends an entry unless a guard refuses it. A repeat always passes.</summary>

@@ -8,6 +8,7 @@ namespace Growr.Features.Payments;
 /// </summary>
 internal sealed class ReusedReferences(GrowrNode node)
 {
+    // By organization, so that two equal entries do not both pass.
     private readonly KeyedLock _turns = new();
 
     /// <summary>

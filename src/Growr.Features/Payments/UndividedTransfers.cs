@@ -10,6 +10,7 @@ namespace Growr.Features.Payments;
 /// </summary>
 internal sealed class UndividedTransfers(GrowrNode node, AccountsStore store)
 {
+    // By proof. It protects the rest of a transfer, and its note.
     private readonly KeyedLock _turns = new();
 
     public Task<T> ChangeAsync<T>(EntityId proof, Func<Task<T>> change) => _turns.RunAsync([proof.Key], async () =>

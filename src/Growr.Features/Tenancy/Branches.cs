@@ -13,6 +13,7 @@ namespace Growr.Features.Tenancy;
 /// </summary>
 internal sealed class Branches(GrowrNode node, AccountsStore store, PeopleIndex index) : Job<TenantId>("branches")
 {
+    // By organization, so that loans follow the newest branch of their borrower.
     private readonly KeyedLock _turns = new();
 
     public override TimeSpan FindEvery => TimeSpan.FromDays(1);

@@ -5,6 +5,8 @@ using System.Text.Json;
 namespace Growr.Web.Api;
 
 /// <summary>The documents an operator lets clients send, each under its hash, and no others.</summary>
+// GraphQL.NET's persisted queries cannot replace this. They refuse a listed document that is sent as text or by
+// Apollo's hash.
 public sealed class KnownDocuments
 {
     private readonly IReadOnlyDictionary<string, string> _byHash;

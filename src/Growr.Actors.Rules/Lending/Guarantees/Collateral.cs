@@ -11,6 +11,8 @@ namespace Growr.Actors.Lending;
 /// One pledged item of a loan, with its rules. Its status follows from the loan, so a payment that bounces pledges it
 /// again. It moves no money: the proceeds of a sale are an ordinary repayment.
 /// </summary>
+// It is part of its loan, and not of the member's file, so the approval, the agreement and a reversal see the same
+// items.
 internal sealed record Collateral(CollateralAdded Added)
 {
     private CollateralReleased? Release { get; init; }

@@ -158,6 +158,7 @@ public static class GuaranteeCommands
         : IGuaranteeCommand;
 
     /// <summary>Whether she is over 30 days late with a loan or a demand. Books cannot find that out.</summary>
+    // A book cannot look up a guarantor's other loans, so a daily job notes this on the guaranteed loan.
     public sealed record NoteGuarantorLate(EntityId EntityId, CommandId CommandId, ActorId By, int Number, bool IsLate)
         : IGuaranteeCommand;
 

@@ -25,6 +25,7 @@ namespace Growr.Features.Accounts.Approving;
 internal sealed class Proposals(
     AccountsStore store, DoneCommands commands, Approvals approvals, Outbox outbox, AccountKeys keys, GrowrNode node)
 {
+    // By organization and subject, so that a proposal gets one decision.
     private readonly KeyedLock _subjects = new();
 
     public static RefusedError NotOpen =>

@@ -13,6 +13,7 @@ namespace Growr.Features.Network.Guests;
 /// </summary>
 internal sealed class InvestorsBooks(GrowrNode node, AccountsStore store)
 {
+    // An organization's books are opened and written by one caller at a time.
     private readonly KeyedLock _turns = new();
 
     /// <summary>The book of a project, up to date and following the journal. Call it on the home.</summary>

@@ -17,6 +17,7 @@ internal sealed class Disclosures(GrowrNode node, RecordNotes notes, UserAccount
     /// <summary>The purposes of uses that show no credential.</summary>
     public const string OfDebts = "debts", OfKey = "link to a partner";
 
+    // By credit record, so that every answer to a partner is counted.
     private readonly KeyedLock _turns = new();
 
     /// <summary>Counts an answer, and tells the borrower who asked, once a day for each partner.</summary>

@@ -15,6 +15,7 @@ internal sealed class PartnerList(GrowrNode node, AccountsStore store, DoneComma
     /// <summary>Each application asks all of them at once.</summary>
     public const int CountMax = 20;
 
+    // By organization. It protects the limit of partners, and the trust in them.
     private readonly KeyedLock _turns = new();
 
     /// <summary>The organization of this node that has a DID. A sandbox is nobody's partner.</summary>

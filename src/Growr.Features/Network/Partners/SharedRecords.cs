@@ -16,6 +16,7 @@ internal sealed class SharedRecords(
     public const int WrongCodesMax = 5;
 
     private readonly OneTimeCodes _codes = AccountsFeature.CodesOf(node, "shared record");
+    // By credit record, so that every wrong code is counted.
     private readonly KeyedLock _turns = new();
 
     public string CodeOf(EntityId record, Consent consent) => _codes.Make(record, new(consent.Id));

@@ -17,6 +17,7 @@ internal sealed class PayLinks(
     GrowrNode node, Wallets wallets, PayPlaces places, WatchedMoney money, AccountsStore store, AccountKeys keys,
     AttemptLimits limits, ExchangeRates rates, WalletPolls polls)
 {
+    // A link gets one quote at a time.
     private readonly KeyedLock _turns = new();
 
     /// <summary>What comes before a code; null if the node does not know its public address.</summary>

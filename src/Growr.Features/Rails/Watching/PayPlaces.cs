@@ -11,6 +11,7 @@ internal sealed class PayPlaces(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, ExchangeRates rates, AccountsStore store,
     AccountKeys keys, RailReports reports, DollarPegs pegs)
 {
+    // By organization and rail, from choosing an address until it is stored.
     private readonly KeyedLock _turns = new();
 
     public static RefusedError NoRate =>

@@ -12,6 +12,7 @@ internal sealed class SightingProcessor(
     GrowrNode node, Wallets wallets, PayPlaces places, Bookings bookings, RailReports reports,
     IEnumerable<ICapitalListener> listeners, DividedArrivals divided)
 {
+    // The steps that post one sighting do not overlap.
     private readonly KeyedLock _turns = new();
 
     /// <returns>The arrival afterwards, and what it is for, if that is known.</returns>

@@ -8,6 +8,8 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// JSON-RPC to the operator's Bitcoin node, which may have a private address. Thread-safe. Each method throws
 /// <see cref="ChainException"/> for an answer that is late, too large or not JSON-RPC.
 /// </summary>
+// NBitcoin's client cannot replace this. It swaps the answers of a reordered batch, and reads an empty answer as a
+// spent coin.
 internal sealed class BitcoinRpc(BitcoinSettings settings, HttpMessageHandler? handler = null) : IDisposable
 {
     private readonly HttpClient _http = new(handler ?? new SocketsHttpHandler

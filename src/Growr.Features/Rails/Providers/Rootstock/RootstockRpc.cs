@@ -6,6 +6,7 @@ using Growr.Node.Outbound;
 namespace Growr.Features.Rails.Providers.Rootstock;
 
 /// <summary>JSON-RPC with the operator's chain node. Each failure is a <see cref="RailTroubleException"/>.</summary>
+// Nethereum's client cannot be cancelled, and accepts malformed hashes and receipts, so our checks would stay.
 internal sealed class RootstockRpc : IDisposable
 {
     // Above what the gas of a block can pay for, so that nobody stops the rail with a large transaction.
