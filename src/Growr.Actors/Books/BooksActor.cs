@@ -39,7 +39,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private OpenBooks? _open;
     private Task<IReadOnlyList<StoredEvent>>? _ahead;
     private Dictionary<EntityId, long> _lookedUp = [];
-    private long _drainedAt, _savedAt;
+    private long _drainedAt;
     private bool _hasReadAll;
     private bool _isUsed;
     private bool _isAsleep;
@@ -62,7 +62,12 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
             _isUsed = true;
             DrainSoon();
         });
-        Receive<Idle>(_ => RestIfIdle());
+        Receive<Idle>(_ =>
+        {
+            // A checkpoint that was put off during a rush is stored before the books sleep.
+            if (!_isUsed && !_isDraining && _open is { IsCheckpointDue: true }) Drain();
+            else RestIfIdle();
+        });
         Receive<Poll>(_ => Drain());
         Receive<Soon>(_ =>
         {
@@ -208,7 +213,6 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// </summary>
     private async Task<Drained> DrainOnceAsync(HashSet<EntityId> awaited, bool areRead)
     {
-        if (_open is null) _savedAt = 0;
         var open = _open ??= new OpenBooks(
             _memory.OwnerIn(_tenant), _handles, _newFold().Following(_journal), _checkpoints, _memory.Tables);
         IReadOnlyList<StoredEvent> events;
@@ -226,20 +230,11 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         var stopped = await Task.WhenAll(due.Select(AppendAsync));
         open.Books.RemoveAll(book => stopped.Contains(book.Handle.Key));
         if ((areRead && !hasMore) || open.Unlisted >= UnlistedMax) open.List();
-        if (open.Unsaved >= UnsavedAllowed(hasMore))
-        {
-            open.Save();
-            _savedAt = Stopwatch.GetTimestamp();
-        }
+        if (hasMore ? open.Unsaved >= UnsavedMax : open.IsCheckpointDue) open.Save();
         if (!hasMore) _lookedUp = awaited.ToDictionary(id => id, open.Fold.SeqOf);
         _progress.Written(events, hasMore);
         return new Drained(hasMore, null);
     }
-
-    /// <summary>The first checkpoint comes early: books that rest often would read the same events each time.</summary>
-    private int UnsavedAllowed(bool hasMore) =>
-        hasMore || Stopwatch.GetElapsedTime(_savedAt) < BetweenCheckpoints ? UnsavedMax
-        : OpenBooks.EventsPerCheckpoint / (_savedAt == 0 ? 10 : 1);
 
     private Task<IReadOnlyList<StoredEvent>> ReadAsync(long from) =>
         Task.Run(() => _journal.Read(_tenant, from, EventsPerReadMax));
@@ -336,7 +331,6 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private static readonly TimeSpan BackoffMin = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan BetweenCheckpoints = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan AppendDeadline = TimeSpan.FromSeconds(30);
 }

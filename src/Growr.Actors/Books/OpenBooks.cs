@@ -12,8 +12,9 @@ namespace Growr.Actors.Books;
 /// </summary>
 internal sealed class OpenBooks
 {
-    public const int EventsPerCheckpoint = 500;
+    private const int EventsPerCheckpoint = 500;
 
+    private readonly CheckpointPace _pace = new(EventsPerCheckpoint, TimeProvider.System);
     private readonly CheckpointStore? _store;
     private readonly Checkpoint? _checkpoint;
     private readonly IJournalTables? _tables;
@@ -51,6 +52,8 @@ internal sealed class OpenBooks
 
     /// <summary>Events since the last checkpoint. A closed day counts as many, since it publishes many loans.</summary>
     public int Unsaved { get; private set; }
+
+    public bool IsCheckpointDue => _pace.IsDue(Unsaved);
 
     /// <summary>Events since the tables were written.</summary>
     public int Unlisted { get; private set; }
@@ -94,6 +97,7 @@ internal sealed class OpenBooks
     {
         if (Books.Exists(book => book.Writer.HasPendingBlocks)) return;
         Unsaved = 0;
+        _pace.NoteSaved();
         List();
         if (Fault is not null || IsOutdated) return;
         var values = new Dictionary<string, object>();

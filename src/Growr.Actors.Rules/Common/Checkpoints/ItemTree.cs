@@ -10,7 +10,7 @@ internal sealed record ItemTree(PageLink Root, Func<PageLink, ItemPage> Read)
     {
         var page = Read(Root);
         while (page.Level > 0) page = Read(page.Entries[page.PlaceOf(key)].Link);
-        return page.Entries[page.PlaceOf(key)] is var entry && entry.Key == key ? entry : null;
+        return page.Find(key);
     }
 
     public IEnumerable<ItemEntry> From(string first) => From(Read(Root), first);

@@ -69,7 +69,7 @@ public sealed class CheckpointStore(CheckpointTables database) : Setup
                 owner.Tenant.Value, NameOf(owner), link.Number));
             if (found is not [{ } bytes] || PageLink.HashOf(bytes) != link.Hash)
                 throw new CheckpointException("A page of the checkpoint is missing or damaged.");
-            var page = ItemPage.Read(bytes);
+            var page = new ItemPage(bytes);
             Place(page.Level == 0 ? _leaves : _branches, link) = new(link, page);
             return page;
         }

@@ -18,7 +18,7 @@ internal sealed class PageChanges(long firstNumber, Func<PageLink, ItemPage> rea
     public PageLink? Change(PageLink? root, IReadOnlyList<ItemEntry> changes)
     {
         if (changes.Count == 0) return root;
-        var top = root is null ? new ItemPage(0, []) : Take(root);
+        var top = root is null ? ItemPage.Of(0, []) : Take(root);
         var links = Change(top, changes);
         for (var level = top.Level + 1; links.Count > 1; level++) links = Write(level, links);
         return links is [var only] ? only.Link : null;
@@ -49,12 +49,12 @@ internal sealed class PageChanges(long firstNumber, Func<PageLink, ItemPage> rea
         var pages = (entries.Sum(entry => (long)entry.SizeBytes) / PageBytes) + 1;
         // Two at least, so that each level is smaller than the one below.
         var each = Math.Max(2, (int)((entries.Count + pages - 1) / pages));
-        return [.. entries.Chunk(each).Select(some => ItemEntry.Of(some[0].Key, Add(new ItemPage(level, some))))];
+        return [.. entries.Chunk(each).Select(some => ItemEntry.Of(some[0].Key, Add(ItemPage.Of(level, some))))];
     }
 
     private PageLink Add(ItemPage page)
     {
-        var (number, bytes) = (NextNumber, page.ToBytes());
+        var (number, bytes) = (NextNumber, page.Bytes);
         Added.Add((number, bytes));
         return new PageLink(number, PageLink.HashOf(bytes));
     }

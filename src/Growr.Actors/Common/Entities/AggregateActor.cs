@@ -28,6 +28,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private readonly AwakeEntities.Window _window;
     private readonly WaitingCallers<TCommand> _waiting = new();
     private readonly Decider<TState, TCommand, TEvent> _decider;
+    private readonly CheckpointPace _pace;
     private readonly Queue<Envelope> _backlog = [];
 
     // What the journal has, and the events of the batch. Between two messages, a batch is one that is being written.
@@ -54,6 +55,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         (_id, _settings, _window, PersistenceId) = (id, settings, new(settings.Clock), id.ToString());
         (_wire, _decider) = (WireSerializer.In(Context.System), new(id, Log));
         _entity = new(TState.Empty(id), new CommandMemory(), 0);
+        _pace = new(settings.EventsPerCheckpoint, settings.Clock);
         _checkpoint = TState.IsLong ? CheckpointStore.In(Context.System)?.Begin(id) : null;
         if (_checkpoint is not null) SnapshotPluginId = CheckpointSnapshots.PluginId;
     }
@@ -98,8 +100,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
                 (_checkpoint, _savedVersion) = (found, offer.Metadata.SequenceNr);
                 _entity = EntityState<TState, TCommand, TEvent>.Of(found);
             }
-            // What was read once need not be read at each waking.
-            else if (message is RecoveryCompleted) GoOn(_settings.EventsPerCheckpoint / 10);
+            else if (message is RecoveryCompleted) GoOn();
             else throw new UnreachableException(message.GetType().FullName);
         }
         catch (CheckpointException fault) { BeginAgain(fault); }
@@ -268,18 +269,19 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
             batch.Confirm(_awake);
             Context.System.EventStream.Publish(new JournalGrew(_id));
             batch.SendAnswers();
-            try { GoOn(_settings.EventsPerCheckpoint); }
+            try { GoOn(); }
             catch (CheckpointException fault) { BeginAgain(fault); }
             HearBacklog();
         });
     }
 
     /// <summary>The entity knows all that the journal has, and no more.</summary>
-    private void GoOn(int unsavedMax)
+    private void GoOn()
     {
         _window.Shown = _entity;
         RunProcess();
-        if (_checkpoint is null || Version - _savedVersion <= unsavedMax) return;
+        if (_checkpoint is null || !_pace.IsDue(Version - _savedVersion)) return;
+        _pace.NoteSaved();
         (_isSaving, _savedVersion) = (true, Version);
         SaveSnapshot(new CheckpointSnapshots.Next(_checkpoint, _entity.Values));
     }

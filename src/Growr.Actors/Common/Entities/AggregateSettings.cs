@@ -17,7 +17,7 @@ public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
     /// <summary>How many events, or answers that rest on them, end a write. Later messages wait undecided.</summary>
     public int BatchMax { get; init; } = 256;
 
-    /// <summary>After how many events a long entity stores a checkpoint.</summary>
+    /// <summary>For the <see cref="Checkpoints.CheckpointPace"/> of a long entity.</summary>
     public int EventsPerCheckpoint { get; init; } = 500;
 
     /// <summary>How long one try of a process step may take.</summary>
