@@ -28,6 +28,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
 
     public Items<LoanKey, RoomTaken> StayingOut { get; init; } = new();
 
+    public EntryAuthors Authors { get; init; } = EntryAuthors.None;
+
     /// <summary>Null if no cash was ever missing.</summary>
     public MissingCash? Missing { get; init; }
 
@@ -94,7 +96,11 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     };
 
     public FundingAccount Apply(IFundingEvent @event) =>
-        SeniorHistory.Apply(this, Applied(@event), @event) with { Version = Version + 1 };
+        SeniorHistory.Apply(this, Applied(@event), @event) with
+        {
+            Authors = Authors.After(@event),
+            Version = Version + 1,
+        };
 
     public ProcessStep? PendingStep
     {
@@ -132,6 +138,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     {
         FundingQueries.GetFunding when Capital is null => new Replies.Absent(Id),
         FundingQueries.GetFunding => View(),
+        GetEntryAuthor { FundingKey: var key } when Authors.ByKey.TryGetValue(key, out var by) => new EntryAuthor(by),
+        GetEntryAuthor => new Replies.Absent(Id),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 

@@ -80,6 +80,8 @@ public static class FundingWire
         new("funding.lost-cash-written-off", typeof(MissingCashEvents.LostCashWrittenOff)),
         new("funding.recorded", typeof(FundingReplies.Recorded)),
         new("funding.get", typeof(FundingQueries.GetFunding)),
+        new("funding.get-author", typeof(GetEntryAuthor)),
+        new("funding.author", typeof(EntryAuthor)),
         new("funding.view", typeof(FundingView)),
     ];
 }
