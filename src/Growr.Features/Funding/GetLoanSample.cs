@@ -37,7 +37,7 @@ internal sealed record GetLoanSample(ProjectKey ProjectKey, int Size, string See
 
     private async Task<List<FundedLoan>> DrawHereAsync(GrowrNode node, TenantId lender)
     {
-        var loans = (await ProjectCapital.OfAsync(node, lender, ProjectKey)).After(null, int.MaxValue);
+        var loans = (await ProjectCapital.OfAsync(node, lender, ProjectKey)).OpenLoans();
         var (book, today) = (node.BooksOf(lender).Read("loans"), await node.TodayAsync(lender));
         return LoanSample.Draw(loans, loan => (loan.Ref, loan.RiskOn(today).Principal.MinorUnits), Size, Seed)
             .ConvertAll(loan => FundedLoan

@@ -1,7 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Funding;
 
@@ -11,29 +10,27 @@ namespace Growr.Features.Funding;
 [Named("fundedLoans"), Needs(Act.ReadLoans), Costly]
 internal sealed record ListFundedLoans(ProjectKey ProjectKey, bool NewestFirst = false) : ListQuery<Page<FundedLoan>>
 {
+    public static string PrefixOf(bool isNewestFirst) => isNewestFirst ? "newest/" : "ref/";
+
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)
     {
-        var (loans, lender) = (new List<FundedLoan>(), await LenderAsync(call));
-        if (lender is { } tenant)
+        var (prefix, size) = (PrefixOf(NewestFirst), this.Size());
+        var loans = new List<(string Place, FundedLoan Shown)>();
+        if (await LenderAsync(call) is { } tenant)
         {
             var capital = await ProjectCapital.OfAsync(call.Node, tenant, ProjectKey);
             var (book, today) = (call.Node.BooksOf(tenant).Read("loans"), await call.Node.TodayAsync(tenant));
-            if (NewestFirst)
-                return await this.ShownAsync(
-                    this.NewestPageOf(capital.After(null, int.MaxValue), loan => (loan.StartDate, loan.Ref)),
-                    loan => Task.FromResult(
-                        book.Row(loan.Id) is { } row ? FundedLoan.Of(row).With(loan.RiskOn(today)) : null));
             // Another member's copy of the book may still lack the newest loans.
-            for (var after = this.KeyAfter("ref/");
-                loans.Count <= this.Size() && capital.After(after, this.Size() + 1).ToList() is [.., var last] some;
-                after = last.Ref)
+            for (var after = this.KeyAfter(prefix);
+                loans.Count <= size && capital.After(after, size + 1, NewestFirst).ToList() is [.., var last] some;
+                after = last.PublicPlace(NewestFirst))
                 loans.AddRange(
                     from loan in some
                     let row = book.Row(loan.Id)
                     where row is not null
-                    select FundedLoan.Of(row).With(loan.RiskOn(today)));
+                    select (loan.PublicPlace(NewestFirst), FundedLoan.Of(row).With(loan.RiskOn(today))));
         }
-        return this.PageOf(loans, "ref/", loan => loan.LoanRef);
+        return this.PageOf(loans, prefix, loan => loan.Place, loan => loan.Shown);
     }
 
     /// <summary>The project's organization; null if the caller may not see its loans.</summary>

@@ -29,7 +29,7 @@ public sealed class Column<T>
 /// <param name="Columns">After the organization. One that ends with "id" serves an order.</param>
 public sealed record ListIndex(params string[] Columns)
 {
-    /// <summary>A value of the first column that most rows have and nobody looks for, in SQL.</summary>
+    /// <summary>A value of the first column that most rows have, in SQL. These rows are left out.</summary>
     public string? Without { get; init; }
 
     internal string? Condition => Without is null ? null : $"{Columns[0]} <> {Without}";

@@ -49,6 +49,16 @@ public sealed record LoanEntry(
     /// <summary>Its <see cref="LoanFlows"/>.</summary>
     internal string Flows { get; init; } = "";
 
+    /// <summary>
+    /// Sorts loans for an investor, who learns the month of a payout but not its day. Those that are not paid out yet
+    /// come first, and then the newest month.
+    /// </summary>
+    public static string PlaceAmongNewest(DateOnly? paidOutOn, string loanRef) =>
+        $"{(paidOutOn is { } day ? 999_999 - day.Year * 12 - day.Month : 0):D6}/{loanRef}";
+
+    /// <summary>Where it stands for an investor.</summary>
+    public string PublicPlace(bool isNewestFirst) => isNewestFirst ? PlaceAmongNewest(StartDate, Ref) : Ref;
+
     /// <summary>A loan as it shows itself on a day; null while it is only an application.</summary>
     public static LoanEntry? Of(Loan state, DateOnly? today) =>
         ViewOf(state, today) is { } loan ? Of(state, loan, today) : null;

@@ -31,7 +31,7 @@ public sealed record PaymentFilter
         .Where("unconfirmed", "=", Status is { } status and not PaymentStatus.Confirmed ? $"{status}" : null)
         .Where("agent", "=", Agent?.Value).Where("collector", "=", CollectedBy?.Value)
         .Where("value_on", ">=", FromOn).Where("value_on", "<=", UntilOn).Where("status", "=", Status)
-        .Where("rail", "=", Rail).Where("direction", "=", Direction).Where("project", "=", Project?.Value)
+        .Where("direction", "=", Direction).Where("rail", "=", Rail).Where("project", "=", Project?.Value)
         .Where("needs_checker", "=", NeedsChecker).Where("branch", "=", (long?)Branch);
 
     /// <summary>The sums of these payments. The rows are read only where no stored sums tell them apart.</summary>

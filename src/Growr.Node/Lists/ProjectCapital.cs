@@ -81,19 +81,27 @@ public sealed class ProjectCapital
             .OrderBy(loan => loan.Key.Value, StringComparer.Ordinal),
     ];
 
-    /// <summary>The next loans in the order of their public references.</summary>
-    public IEnumerable<LoanEntry> After(string? loanRef, int count) =>
-        Merged(_lists.Rows(Tables.Loans, new RowQuery { Order = "loan_ref", Limit = count }
-            .Where("project", "=", _project.Value).Where("loan_ref", ">", loanRef)))
-        .Where(loan => string.CompareOrdinal(loan.Ref, loanRef) > 0)
-        .OrderBy(loan => loan.Ref, StringComparer.Ordinal).Take(count);
+    /// <summary>The next loans in the order of <see cref="LoanEntry.PublicPlace"/>.</summary>
+    public IEnumerable<LoanEntry> After(string? place, int count, bool isNewestFirst = false)
+    {
+        var order = isNewestFirst ? "among_newest" : "loan_ref";
+        // A loan that has changed since its row was written can have another place by now.
+        var query = new RowQuery { Order = order, Limit = count + _newer.Count };
+        return Merged(_lists.Rows(Tables.Loans, query.Where("project", "=", _project.Value).Where(order, ">", place)))
+            .Where(loan => string.CompareOrdinal(loan.PublicPlace(isNewestFirst), place) > 0)
+            .OrderBy(loan => loan.PublicPlace(isNewestFirst), StringComparer.Ordinal).Take(count);
+    }
+
+    /// <summary>The loans that are approved, or paid out and not ended.</summary>
+    public IEnumerable<LoanEntry> OpenLoans() =>
+        Merged(Open.SelectMany(status => _lists.Loans(new() { Project = _project, Status = status }, ByStatus)))
+            .Where(loan => Open.Contains(loan.Status)).DistinctBy(loan => loan.Key);
 
     /// <summary>What senior terms need to know. It reads the plans of all approved and running loans.</summary>
     public LoanOutlook OutlookOn(JournalReader journal, Currency currency, DateOnly today)
     {
         var risk = PortfolioRisk.Of(currency, Exposures, today);
-        var sound = Merged(Open.SelectMany(status => _lists.Loans(new() { Project = _project, Status = status })))
-            .Where(loan => Open.Contains(loan.Status) && !loan.RiskOn(today).IsAtRisk).DistinctBy(loan => loan.Key);
+        var sound = OpenLoans().Where(loan => !loan.RiskOn(today).IsAtRisk);
         var planned = sound.Chunk(PlansPerRead).SelectMany(some => ViewsOf(journal, some))
             .SelectMany(loan => PlanOf(loan, today)).Where(one => one.On >= today)
             .AggregateBy(one => one.On, Money.Zero(currency), (sum, one) => sum + one.Amount);
@@ -185,6 +193,10 @@ public sealed class ProjectCapital
     private Money Sum(int at, Currency currency) => new(checked((long)_sums[at]), currency);
 
     private const int PlansPerRead = 200;
+
+    // In this order an index leads to the loans of one status.
+    private const LoanOrder ByStatus = LoanOrder.AppliedOn;
+
     private static readonly SumKind[] Slotted = [SumKind.Moved, SumKind.Secured];
     private static readonly LoanStatus[] Open = [LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted];
 }

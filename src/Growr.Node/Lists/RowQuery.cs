@@ -75,7 +75,8 @@ public sealed record RowQuery
     /// <summary>SQLite has no statistics here. Few rows are found and sorted; many are read in their order.</summary>
     private ListIndex Best(ListIndex[] indexes)
     {
-        var narrow = Conditions.SelectMany(one => indexes.Where(index => index.Columns[0] == one.Column)).ToList();
+        var narrow = Conditions.SelectMany(one =>
+            indexes.Where(index => index.Columns[0] == one.Column && index.Without != $"{one.Value}")).ToList();
         if (narrow.Count > 0 && (Order is null || Count <= SortedMax))
             return narrow[0];
         return narrow.Find(index => index.Columns is [var first, var second, ..] && second == Order

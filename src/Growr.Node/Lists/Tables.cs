@@ -41,7 +41,7 @@ public static class Tables
             new("deposit_returned", row => row.Position.DepositReturned.MinorUnits),
             new("shares_deposit", row => row.Position.SharesDeposit), new("check_number", row => row.Check),
             new("branch", row => (long)row.Branch), new("purpose", row => (long?)row.Purpose ?? 0),
-            .. Owned<LoanEntry>(),
+            .. Owned<LoanEntry>(), new("among_newest", row => row.PublicPlace(isNewestFirst: true)),
         ],
         ReadLoan,
         [
@@ -50,6 +50,7 @@ public static class Tables
             new("status", "applied_on", "id"), new("agent", "applied_on", "id") { Without = "''" },
             new("waits") { Without = "0" }, new("ages_on", "id") { Without = "'~'" },
             new("wakes_on", "id") { Without = "'~'" }, new("subject"), new("project", "loan_ref", "id"),
+            new("project", "among_newest", "id"),
         ]);
 
     public static ListTable<PaymentEntry> Payments { get; } = new(
@@ -83,7 +84,8 @@ public static class Tables
             new("sought_key"), new("sought_proof") { Without = "''" }, new("loan"), new("owner", "id"),
             new("value_on", "id"), new("amount", "id"), new("collector", "value_on"),
             new("agent", "value_on", "id") { Without = "''" }, new("unconfirmed", "id") { Without = "''" },
-            new("canonical_key") { Without = "''" },
+            new("canonical_key") { Without = "''" }, new("rail"),
+            new("direction") { Without = $"{PaymentDirection.Repayment:D}" },
         ]);
 
     public static ListTable<DeclinedEntry> Declined { get; } = new(

@@ -157,6 +157,17 @@ public sealed class ListTablesTests : IDisposable
         string Newest(LoanFilter filter) => PlanOf(Tables.Loans, filter.Query(LoanOrder.AppliedOn));
     }
 
+    [Fact]
+    public void Rare_payments_are_looked_up_and_repayments_are_in_no_such_index()
+    {
+        Assert.Contains("direction=?", Few(new() { Direction = PaymentDirection.Refund }), StringComparison.Ordinal);
+        Assert.Contains("rail=?", Few(new() { Rail = PaymentRail.Bank }), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "by_direction", Few(new() { Direction = PaymentDirection.Repayment }), StringComparison.Ordinal);
+
+        string Few(PaymentFilter filter) => PlanOf(Tables.Payments, filter.Query(PaymentOrder.Key) with { Count = 9 });
+    }
+
     private string PlanOf<T>(ListTable<T> table, RowQuery query) where T : class, IListRow
     {
         Tables.Make(_file.Database);

@@ -22,7 +22,7 @@ internal sealed class FollowedBooks(AccountsStore store, TimeProvider clock)
     public long LoansRead => Interlocked.Read(ref _loansRead);
 
     public static string PositionOf(string? paidOutIn, string loanRef) =>
-        FundedLoanOrder.PlaceOf((paidOutIn is null ? null : DateOnly.ParseExact(paidOutIn, "yyyy-MM"), loanRef));
+        LoanEntry.PlaceAmongNewest(paidOutIn is null ? null : DateOnly.ParseExact(paidOutIn, "yyyy-MM"), loanRef);
 
     /// <summary>What the loans of a book add up to on a day.</summary>
     public async Task<FollowedSums> SumsAsync(FollowedBookRow book, Currency currency, DateOnly today)

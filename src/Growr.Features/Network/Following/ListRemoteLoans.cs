@@ -19,7 +19,7 @@ internal sealed record ListRemoteLoans(string Id, bool NewestFirst = false) : Li
         if (deal.State.Kept is { IsFunded: true })
             call.Get<LiveLoans>().NoteLook(deal);
         var books = call.Get<FollowedBooks>();
-        return await this.ReadAsync<FundedLoan>(NewestFirst ? FundedLoanOrder.Prefix : "ref/", async (after, size) =>
+        return await this.ReadAsync<FundedLoan>(ListFundedLoans.PrefixOf(NewestFirst), async (after, size) =>
         {
             var loans = NewestFirst
                 ? await books.NewestLoansAsync(deal.LoansAt, deal.ProjectKey, after, size + 1)

@@ -47,6 +47,10 @@ public sealed class ProjectCapitalTests(ToldFolder told)
             Assert.Equal(lateRows.Sum(row => row.OutstandingPrincipal.MinorUnits), overdue.MinorUnits);
             Assert.Equal(
                 rows[1..4].Select(row => row.LoanRef), capital.After(rows[0].LoanRef, 3).Select(one => one.Ref));
+            var newest = views.Select(view => LoanEntry.PlaceAmongNewest(view!.StartDate, view.LoanRef))
+                .Order(StringComparer.Ordinal).ToList();
+            Assert.Equal(newest[1..4],
+                capital.After(newest[0], 3, isNewestFirst: true).Select(one => one.PublicPlace(isNewestFirst: true)));
         });
     }
 
