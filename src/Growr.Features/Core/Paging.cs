@@ -58,6 +58,23 @@ internal static class Paging
         return paging.PageOf(edges, hasMore);
     }
 
+    /// <summary>One page of a list whose items are costly to find, so that only enough keys are looked at.</summary>
+    /// <param name="paging">Which.</param>
+    /// <param name="keys">Of all items, among others.</param>
+    /// <param name="prefix">Of the list's cursors.</param>
+    /// <param name="find">Gives the items of some keys.</param>
+    /// <param name="key">Of an item.</param>
+    public static async Task<Page<T>> FindAsync<T>(
+        this IPaging paging, IEnumerable<string> keys, string prefix, Func<string[], Task<IEnumerable<T>>> find,
+        Func<T, string> key) where T : class
+    {
+        var (size, after, found) = (paging.Size(), paging.KeyAfter(prefix), new List<T>());
+        var rest = keys.Where(one => string.CompareOrdinal(one, after) > 0).Order(StringComparer.Ordinal);
+        foreach (var some in rest.Chunk(size + 1).TakeWhile(_ => found.Count <= size))
+            found.AddRange(await find(some));
+        return paging.PageOf(found, prefix, key);
+    }
+
     /// <summary>One page of a list that its keeper reads on from the key of the last item seen.</summary>
     public static async Task<Page<T>> ReadAsync<T>(
         this IPaging paging, string prefix, Func<string?, int, Task<(IReadOnlyList<T> Items, bool HasMore)>> read,

@@ -22,13 +22,15 @@ internal sealed record ListDeductions(DateOnly DueBy, string? GroupId = null, in
             ? index.MembersOf(branch)
             : (await call.Get<Groups>().OfAsync(call, Input.Id(GroupId!, "groupId"))).FirstOrDefault()?.MemberIds
                 ?? throw Groups.Unknown;
-        var debts = MemberDebts.Of(call, index, members, await call.TodayAsync(), DueBy);
-        var deductions =
-            from loans in debts.Loans
+        var today = await call.TodayAsync();
+        return await this.FindAsync(members.Select(member => member.Value), "deduction/",
+            some => Task.FromResult(DeductionsOf(some)), one => one.MemberId.Value);
+
+        IEnumerable<Deduction> DeductionsOf(string[] some) =>
+            from loans in MemberDebts.Of(call, index, some.Select(id => new ActorId(id)), today, DueBy).Loans
             let due = loans.Select(loan => loan.AllDue).Aggregate((sum, one) => sum + one)
             where due.IsPositive
             select new Deduction(loans.Key, due);
-        return this.PageOf(deductions, "deduction/", one => one.MemberId.Value);
     }
 }
 

@@ -33,11 +33,18 @@ internal sealed class Groups(AccountsStore store)
     public Task<List<GroupView>> OfAsync(Call call, string? id = null) =>
         ReadAsync(call.OwnTenant, id, call.OwnAgent());
 
-    public Task<List<GroupView>> ReadAsync(TenantId tenant, string? id, ActorId? agent) => store.DoAsync(async db =>
+    public async Task<List<GroupView>> ReadAsync(TenantId tenant, string? id, ActorId? agent) =>
+        await WithMembersAsync(tenant, await RowsAsync(tenant, id, agent));
+
+    public Task<List<GroupRow>> RowsAsync(TenantId tenant, string? id, ActorId? agent) => store.DoAsync(db =>
     {
         var person = agent?.Value;
-        var groups = await db.Groups.AsNoTracking().Where(row => row.TenantId == tenant.Value
+        return db.Groups.AsNoTracking().Where(row => row.TenantId == tenant.Value
             && (id == null || row.Id == id) && (person == null || row.AgentId == person)).ToListAsync();
+    });
+
+    public Task<List<GroupView>> WithMembersAsync(TenantId tenant, List<GroupRow> groups) => store.DoAsync(async db =>
+    {
         var ids = groups.ConvertAll(row => row.Id);
         var members = (await db.GroupMembers.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && EF.Parameter(ids).Contains(row.GroupId))

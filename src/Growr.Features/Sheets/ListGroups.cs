@@ -13,18 +13,31 @@ internal sealed record ListGroups(string? Id = null, DateOnly? DueOn = null, int
 {
     protected override async Task<Page<GroupView>> RunAsync(Call call)
     {
-        var (groups, branch) = (new List<GroupView>(), call.ReadBranch(Branch));
-        foreach (var group in await call.Get<Groups>().OfAsync(call, Id))
-            if ((branch is null || await BranchOfAsync(call, group) == branch)
-                && (DueOn is null || (await call.LoansOfAsync(group)).Exists(loan => loan.NextDueOn == DueOn)))
-                groups.Add(group);
-        return this.PageOf(groups, "group/", group => group.Id);
+        var (groups, branch) = (call.Get<Groups>(), call.ReadBranch(Branch));
+        var rows = (await groups.RowsAsync(call.OwnTenant, Id, call.OwnAgent())).ToDictionary(row => row.Id);
+        var people = branch is null && DueOn is null ? null : await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
+        var due = DueOn is { } day ? OwingOn(day, people!, call.OwnAgent()) : null;
+        return await this.FindAsync(rows.Keys, "group/", FindAsync, group => group.Id);
+
+        async Task<IEnumerable<GroupView>> FindAsync(string[] some) =>
+            from one in await groups.WithMembersAsync(call.Tenant, [.. some.Select(id => rows[id])])
+            where branch is null || BranchOf(one, people!) == branch
+            where due?[people!.Owners.AliasOf(one.AgentId)].Intersect(one.MemberIds).Any() != false
+            select one;
     }
 
-    private static async Task<int> BranchOfAsync(Call call, GroupView group)
+    /// <summary>The members whose oldest unpaid instalment is due on a day, by the alias of their agent.</summary>
+    private static ILookup<ActorId?, ActorId> OwingOn(DateOnly day, IndexedPeople people, ActorId? agent) =>
+        people.Lists.Rows(Tables.Loans, new RowQuery()
+            .Where("due_on", "=", day).Where("agent", "=", people.Owners.AliasOf(agent)?.Value))
+        .Where(loan => loan.Owner.Sealed is not null)
+        .ToLookup(loan => loan.Owner.Agent, loan => people.Owners.Open(loan)!.Value);
+
+    private static int BranchOf(GroupView group, IndexedPeople people)
     {
         var ids = group is { MemberIds.IsEmpty: true, AgentId: { } agent } ? [agent] : group.MemberIds;
-        return (await call.Get<People>().FindAsync(call.Tenant, ids)).Values.CountBy(person => person.Branch)
+        return people.Lists.Rows(PersonRow.Table, new RowQuery().Among("id", ids.Select(id => id.Value)))
+            .CountBy(person => person.Branch)
             .OrderByDescending(branch => branch.Value).ThenBy(branch => branch.Key).FirstOrDefault().Key;
     }
 }
