@@ -14,14 +14,13 @@ internal sealed class AlikeCollateral(
     public async Task<List<HeldItem>> FindAsync(TenantId tenant, string identifier)
     {
         var number = CollateralRegister.Bare(identifier);
-        var pledgers = (await register.NumbersAsync(tenant)).Where(one => AreAlike(one.Number, number));
-        var held = await HeldAsync(tenant, pledgers.Select(one => one.Pledger));
+        var held = await HeldAsync(tenant, one => AreAlike(one.Number, number));
         return held.FindAll(one => AreAlike(one.Number, number));
     }
 
-    /// <summary>All items that the office holds.</summary>
-    public async Task<List<HeldItem>> AllAsync(TenantId tenant) =>
-        await HeldAsync(tenant, (await register.NumbersAsync(tenant)).Select(one => one.Pledger));
+    /// <summary>What the office holds of everybody who has ever pledged one of the wanted numbers.</summary>
+    public async Task<List<HeldItem>> HeldAsync(TenantId tenant, Func<PledgedNumber, bool> isWanted) =>
+        await HeldAsync(tenant, (await register.NumbersAsync(tenant)).Where(isWanted).Select(one => one.Pledger));
 
     /// <summary>Notes all pairs of pledged items, so that the inbox need not open every number.</summary>
     public async Task NotePairsAsync(TenantId tenant, DateTimeOffset now)

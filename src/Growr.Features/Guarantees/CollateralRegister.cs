@@ -23,16 +23,16 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys, 
     public async Task<IEnumerable<ActorId>> PledgersAsync(string hash) =>
         await store.ReadAsync(new(Select, hash), row => new ActorId(row.GetString(0)));
 
-    /// <summary>Every number that was ever pledged, in its bare form.</summary>
+    /// <summary>Every number that was ever pledged.</summary>
     /// <remarks>LIMIT: no hash finds a part of a number, so this opens all numbers of the organization.</remarks>
-    public async Task<List<(ActorId Pledger, string Number)>> NumbersAsync(TenantId tenant)
+    public async Task<List<PledgedNumber>> NumbersAsync(TenantId tenant)
     {
         var rows = await store.ReadAsync(
             new(SelectAll, tenant.Value), row => (Pledger: new ActorId(row.GetString(0)), Box: row.GetString(1)));
-        var numbers = new List<(ActorId, string)>();
+        var numbers = new List<PledgedNumber>();
         foreach (var some in rows.Chunk(AtOnceMax))
-            numbers.AddRange(await Task.WhenAll(
-                some.Select(async row => (row.Pledger, Bare(await texts.OpenedAsync(tenant, row.Box))))));
+            numbers.AddRange(await Task.WhenAll(some.Select(async row =>
+                new PledgedNumber(row.Pledger, await texts.OpenedAsync(tenant, row.Box) ?? ""))));
         return numbers;
     }
 
@@ -58,6 +58,14 @@ internal sealed class CollateralRegister(AccountsStore store, AccountKeys keys, 
         INSERT INTO collateral ("Hash", "UserId", "TenantId", "Identifier") VALUES (@p1, @p2, @p3, @p4)
         ON CONFLICT DO NOTHING
         """;
+}
+
+/// <summary>Its identifier is empty after an erasure.</summary>
+internal sealed record PledgedNumber(ActorId Pledger, string Identifier)
+{
+    public string Number { get; } = CollateralRegister.Bare(Identifier);
+
+    public override string ToString() => $"a number of {Pledger}";
 }
 
 /// <summary>The identifier is sealed under the borrower's key. A move to another host hashes it again.</summary>

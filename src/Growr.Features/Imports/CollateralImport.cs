@@ -25,8 +25,11 @@ internal sealed class CollateralImport(
             foreach (var (at, row) in rows)
                 run.Rows[at] = Compared(row, loan, items, run.People[row.Borrower!.Id].ShownNumber);
         });
-        if (run.New.Any())
-            CompareWithOthers(run, await alike.AllAsync(run.Call.Tenant));
+        var listed = run.New.Select(one => one.Row.Item!.Identifier).ToHashSet(SecurityList.SameName);
+        var numbers = run.New.Select(one => CollateralRegister.Bare(one.Row.Item!.Identifier)).ToList();
+        if (numbers is not [])
+            CompareWithOthers(run, await alike.HeldAsync(run.Call.Tenant, one => listed.Contains(one.Identifier)
+                || numbers.Exists(number => AlikeCollateral.AreAlike(number, one.Number))));
     }
 
     protected override Task TakeAsync(Run run) => run.EachLoanAsync(async (loan, rows) =>
