@@ -14,8 +14,8 @@ internal sealed class ChargesTable(Call call, ListReader lists, Func<ProjectKey,
     private readonly ExportNames _names = ExportNames.Of(call, lists);
     private readonly OfficeColumns _office = new(call.Organization);
 
-    // No API key reads members' files.
-    private bool ShowsFiles => call.Caller.Key is null && call.Organization.FileRules is not null;
+    // No API key reads members' files. Others always get the columns, or a closed month's would change with a setting.
+    private bool ShowsFiles => call.Caller.Key is null;
 
     public ExportTable Of(IAsyncEnumerable<Posting> postings) => new ExportTable(
         "Charges",
