@@ -187,12 +187,22 @@ internal sealed class Play(Story story, Office careful, Office careless)
         {
             var nextMonth = Today.AddDays(1 - Today.Day).AddMonths(1);
             var afterHolidays = World.Holidays.Where(holiday => holiday >= Today).Select(holiday => holiday.AddDays(1));
+            var first = Today;
             Today = afterHolidays.Append(nextMonth).Append(day).Min();
-            await BothAsync(office => office.Host.EndDayAsync(office.Tenant, Today.AddDays(-1)));
+            await EndDaysAsync(first, Today.AddDays(-1));
             await BothAsync(SpendingMoves.ShareAsync);
             if (Today == nextMonth)
                 await OneFigureCheck.PublishedAsync(this, nextMonth.AddMonths(-1));
         }
+    }
+
+    private async Task EndDaysAsync(DateOnly first, DateOnly last)
+    {
+        if (!story.ClosesEveryDay)
+            first = last;
+        for (var day = first; day <= last; day = day.AddDays(1))
+            await careful.Host.EndDayAsync(careful.Tenant, day);
+        await careless.Host.EndDaysAsync(careless.Tenant, first, last);
     }
 
     private sealed record Sequel(DateOnly On, Step Step, Random Dice, Func<Task> Work);

@@ -129,10 +129,12 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             seen = entities.Turns;
     }
 
-    public async Task EndDayAsync(TenantId tenant, DateOnly day)
+    public Task EndDayAsync(TenantId tenant, DateOnly day) => EndDaysAsync(tenant, day, day);
+
+    public async Task EndDaysAsync(TenantId tenant, DateOnly first, DateOnly last)
     {
         var end = new EndOfDay(_node, tenant);
-        await end.CloseAsync(day);
+        await end.CloseAsync(first, last, CancellationToken.None);
         Assert.Empty(end.Late);
         // As the node's own job does. Otherwise the office whose lists are read first has newer sums.
         await end.AgeListsAsync(CancellationToken.None);

@@ -102,6 +102,10 @@ public sealed class SimulationTests(PostgresServer server)
     public Task Many_stories_pass_all_checks_under_SOLE() =>
         PlayAsync(Story.Seeds(100).Select(seed => Story.Under(ApprovalPolicy.Sole, seed)).Chunk(10));
 
+    [Fact, Slow]
+    public Task Days_closed_in_runs_give_the_results_of_single_days() =>
+        PlayAsync(Story.Seeds(Depth.Pick(2, 2, 500)).Select(Story.OfMissedDays).Chunk(10));
+
     [Fact, Requires(Need.Tools)]
     public async Task Hledger_gets_our_balances_for_a_year_whose_months_stay_the_same_when_they_are_rebuilt()
     {

@@ -34,6 +34,18 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     /// <summary>True if the careless office tries all its commands again in the end, which spoils its books.</summary>
     public bool EndsWithRefusals { get; init; }
 
+    /// <summary>True if the careful office closes each day by itself, and the other one its missed days in runs.
+    /// </summary>
+    public bool ClosesEveryDay { get; init; }
+
+    /// <summary>Few moves in four months, so that loans fall behind between them.</summary>
+    public static Story OfMissedDays(int seed)
+    {
+        var dice = new Random(seed);
+        var moves = Draw(dice, Move.All.Where(move => !move.NeedsFund), 6);
+        return Of(seed, dice, months: 3, loans: 2, moves) with { ClosesEveryDay = true };
+    }
+
     /// <summary>A story without a fund, and without the moves that expect a second person to stop the first.</summary>
     public static Story Under(ApprovalPolicy policy, int seed)
     {
