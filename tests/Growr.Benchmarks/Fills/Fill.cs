@@ -27,6 +27,9 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     /// <summary>In how many of those years each borrower took a loan, and repaid it in six instalments.</summary>
     public int EndedEach { get; init; }
 
+    /// <summary>Decides amounts and dates. With a seed, the projects ask for the lender's own credentials.</summary>
+    public int Seed { get; init; }
+
     /// <summary>The organization that is measured, then its neighbour.</summary>
     public static FilledLender[] LendersIn(string folder) =>
         JsonSerializer.Deserialize<FilledLender[]>(File.ReadAllText(LendersFile(folder)))!;
@@ -54,7 +57,7 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     public async Task<string> KeepAsync(string kept, string state, Func<string, Task> make)
     {
         var today = TimeProvider.System.GetUtcNow().ToOffset(ZoneOffset);
-        var size = Years == 0 ? $"{Loans}" : $"{Loans}-{Years}-{EndedEach}";
+        var size = Years == 0 ? $"{Loans}" : $"{Loans}-{Years}-{EndedEach}-{Seed}";
         var folder = Path.Combine(kept, $"{today:yyyy-MM-dd}-{size}-{Mode}-{state}".ToLowerInvariant());
         if (Directory.Exists(folder)) return folder;
         var unfinished = Directory.CreateDirectory($"{folder}.{Environment.ProcessId}").FullName;

@@ -9,6 +9,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Fills;
@@ -43,7 +44,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
     /// <returns>The events, and the member's DID in the project; null for an applicant.</returns>
     public async Task<(List<MadeEvent> Events, string? Subject)> PlayAsync(int member)
     {
-        var (all, dice, user) = (_founded.Fork(), new Random(member), lender.UserOf(member));
+        var (all, dice, user) = (_founded.Fork(), new Random(member ^ (fill.Seed << 12)), lender.UserOf(member));
         var on = _today.AddDays(dice.Next(Days) - Days);
         var hours = 8 + 9 * dice.NextDouble();
         all.Now = At(on.AddYears(-lender.Years), hours);
@@ -127,7 +128,7 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
             StartDate = First,
             EndDate = _today.AddYears(9),
             Amount = capital,
-            EligibilityCriteria = Applicants.Criteria,
+            EligibilityCriteria = fill.Seed == 0 ? Applicants.Criteria : Lender.Criteria,
             ApprovalMode = fill.Mode,
             LoanMinDuration = 3,
             LoanMaxDuration = 12,

@@ -28,6 +28,12 @@ internal sealed record Bench(Site Site, string Ours)
     /// <summary>How often the group silence kills a member, if it is not the usual number.</summary>
     public int? Kills { get; init; }
 
+    /// <summary>Of the group everything; null for a new one.</summary>
+    public int? Seed { get; init; }
+
+    /// <summary>A pattern of the rows that the group everything reads; null for all.</summary>
+    public string? Rows { get; init; }
+
     /// <summary>Whether <see cref="Ours"/> is the earlier release, which cannot read the present books.</summary>
     private bool IsReleased { get; init; }
 

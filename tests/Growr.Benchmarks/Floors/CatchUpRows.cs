@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
+using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Floors;
 
@@ -21,6 +22,32 @@ internal static class CatchUpRows
             bench.Stop);
     }
 
+    /// <summary>Many small organizations have missed four midnights, and all their admins post at once.</summary>
+    public static async Task AllAtOnceAsync(Bench bench)
+    {
+        await using var standIns = await StandIns.StartAsync(bench.Site.Kept!);
+        var (folder, days) = (bench.Site.NewFolder(), 4);
+        await TenantWriter.WriteAsync(
+            new NodeSettings { DataFolder = folder }, bench.Pick(240, 6), standIns, bench.Stop, signedInEvery: 1);
+        var first = await bench.Site.StartAsync(folder, standIns.Options, bench.Ours);
+        await Costs.QuietAsync(() => first.Processor, bench.Stop, secondsMax: 300);
+        await first.StopAsync(bench.Stop);
+        var node = await StartLaterAsync(bench, folder, days, standIns.Options);
+        var today = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().ToOffset(Fill.ZoneOffset).Date).AddDays(days);
+        var waits = await Task.WhenAll(TenantWriter.AdminsIn(folder).Select(async filled =>
+        {
+            var admin = new Client([node], bench.Stop, filled.Token);
+            await admin.RenewAsync();
+            await admin.FundAsync(filled.Project, today);
+            return (Seconds: (node.Age - node.Started).TotalSeconds, admin.Repeats);
+        }));
+        List<double> seconds = [.. waits.Select(one => one.Seconds)];
+        Site.Note($"{waits.Length} organizations: the first was answered after {seconds.Min():0.0} s, the median after "
+            + $"{Costs.Median(seconds):0.0} and the last after {seconds.Max():0.0}");
+        if (waits.Sum(one => one.Repeats) is > 0 and var repeats)
+            throw new InvalidOperationException($"{repeats} requests had to be sent again.");
+    }
+
     /// <summary>Elapsed seconds from the node's first answer until a repayment is confirmed.</summary>
     private static async Task<double> WaitAsync(Bench bench, Fill fill, int days)
     {
@@ -39,7 +66,7 @@ internal static class CatchUpRows
         return waited.TotalSeconds;
     }
 
-    private static async Task<NodeProcess> StartLaterAsync(Bench bench, string folder, int days)
+    private static async Task<NodeProcess> StartLaterAsync(Bench bench, string folder, int days, params string[] more)
     {
         var variables = bench.Site.Variables;
         variables["LD_PRELOAD"] = await Shell.RunAsync("ls /usr/lib/*/faketime/libfaketimeMT.so.1", [], bench.Stop);
@@ -47,7 +74,7 @@ internal static class CatchUpRows
         variables["FAKETIME_DONT_FAKE_MONOTONIC"] = "1";
         variables["FAKETIME_FORCE_MONOTONIC_FIX"] = "0";
         var today = TimeProvider.System.GetUtcNow().AddDays(days);
-        try { return await bench.Site.StartAsync(folder, ["--today", $"{today:yyyy-MM-dd}"], bench.Ours); }
+        try { return await bench.Site.StartAsync(folder, ["--today", $"{today:yyyy-MM-dd}", .. more], bench.Ours); }
         finally { variables.Clear(); }
     }
 

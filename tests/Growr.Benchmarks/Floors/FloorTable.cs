@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Growr.Benchmarks.Everything;
 using Growr.Benchmarks.Workloads.Clustering;
 
 namespace Growr.Benchmarks.Floors;
@@ -17,11 +18,13 @@ internal static class FloorTable
           --beside FILE     the program to compare with; by default the last release
           --loans N         the number of running loans, in place of 100,000, or of 2,000 for old-lender and old-project
           --kills N         the number of kills, in place of 30 for silence, or of 5 for shared-take-over
+          --seed N          the lenders of everything, in place of new ones
+          --rows PATTERN    the rows that everything reads, as a regular expression; all changes are made anyway
 
         Its groups: {string.Join(' ', Groups.Keys)}
         The groups backup and copy need GNU time. The groups waits and slow-disk need cc, because they preload a library
         that gives each sync a fixed time. The groups whose names begin with tenants need Node.js, and
-        those with tenants-sleep also need dotnet-gcdump and two hours. The group catch-up needs libfaketime.
+        those with tenants-sleep also need dotnet-gcdump and two hours. Those with catch-up need libfaketime.
         """;
 
     /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
@@ -34,6 +37,7 @@ internal static class FloorTable
         var beside = ClusterFigures.TakePath(names, "--beside");
         var loans = TakeNumber(names, "--loans");
         var kills = TakeNumber(names, "--kills");
+        var (seed, rows) = (TakeNumber(names, "--seed"), ClusterFigures.Take(names, "--rows"));
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -48,7 +52,14 @@ internal static class FloorTable
                     program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
-                await Groups[name](new(site, program ?? "") { Beside = beside, LargeLoans = loans, Kills = kills });
+                await Groups[name](new(site, program ?? "")
+                {
+                    Beside = beside,
+                    LargeLoans = loans,
+                    Kills = kills,
+                    Seed = seed,
+                    Rows = rows,
+                });
                 Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
             }, stop);
         return _hasFailed || stop.IsCancellationRequested ? 1 : 0;
@@ -97,6 +108,7 @@ internal static class FloorTable
         ["looks"] = MonthRows.LooksAsync,
         ["old-lender"] = OldLenderRows.BesideYoungAsync,
         ["apply-http"] = RequestRows.BesideMoleculerAsync,
+        ["everything"] = EverythingRows.BySizeAsync,
         ["sizes"] = RequestRows.BySizeAsync,
         ["sorted"] = RequestRows.SortedAsync,
         ["terms"] = RequestRows.WithTermsAsync,
@@ -114,6 +126,7 @@ internal static class FloorTable
         ["tenants-prepare"] = TenantRows.PrepareAsync,
         ["tenants"] = TenantRows.OfOneProcessAsync,
         ["tenants-cluster"] = TenantRows.OfClusterAsync,
+        ["tenants-catch-up"] = CatchUpRows.AllAtOnceAsync,
         ["tenants-idle"] = TenantRows.OfIdleNodesAsync,
         ["tenants-sleep"] = SleepRows.PostingAsync,
         ["tenants-sleep-reading"] = SleepRows.ReadingAsync,

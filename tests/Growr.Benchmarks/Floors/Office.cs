@@ -78,14 +78,16 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
         await admin.PostAsync("/imports/members?dryRun=false",
             ["Name,Phone", .. people.Select(one => $"{FilledLender.NameOf(one)},{lender.PhoneOf(one)}")]);
         await admin.PostAsync($"/imports/loans?dryRun=false&on={today:O}&projectKey={lender.Project(0)}",
-        [
-            "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
-            .. from one in people
-               let due = today.AddDays(1 + one % 27)
-               select $"{lender.PhoneOf(one)},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
-        ]);
+            RunningLoans(people.Select(one => (lender.PhoneOf(one), today.AddDays(1 + one % 27)))));
         await ListedAsync(lender.AllLoans + loans);
     }
+
+    /// <summary>The lines of a list with a loan for each of these members.</summary>
+    public static IEnumerable<string> RunningLoans(IEnumerable<(string Phone, DateOnly Due)> loans) =>
+    [
+        "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
+        .. loans.Select(loan => $"{loan.Phone},8000,{loan.Due.AddMonths(-2):O},12,7400,0,{loan.Due:O}"),
+    ];
 
     public Task TodayAsync() => admin.GetAsync("/office");
 

@@ -28,6 +28,9 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
     /// <summary>Whether a request is also repeated if its member is down, or ends before it answers.</summary>
     public bool RepeatsLostRequests { get; set; }
 
+    /// <summary>How many requests were sent again.</summary>
+    public int Repeats { get; private set; }
+
     public string AccessToken => _access!;
 
     public string RefreshToken => _refresh!;
@@ -63,6 +66,7 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
             var isSignedOut = answer.StatusCode == HttpStatusCode.Unauthorized && _access is not null;
             if (Stopwatch.GetElapsedTime(began) > Patience || !(isSignedOut || MayRepeat(answer.StatusCode, text)))
                 throw new InvalidOperationException($"{query}: {answer.StatusCode} {text}");
+            Repeats++;
             if (isSignedOut)
                 await RenewAsync();
         }

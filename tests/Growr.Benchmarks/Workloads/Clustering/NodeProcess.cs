@@ -55,6 +55,8 @@ internal sealed class NodeProcess : IDisposable
 
     public string SetupCode => _ready.GetProperty("setupCode").GetString()!;
 
+    public string PeerAddress => _ready.GetProperty("tcp").GetString()!;
+
     /// <summary>From the start of the process to its first answer.</summary>
     public TimeSpan Started { get; private set; }
 

@@ -64,12 +64,8 @@ internal static class OfficeWorkload
         var key = project.GetProperty("node").GetProperty("key");
         foreach (var some in people.Chunk(LoansOfListMax))
             await node.PostAsync($"/imports/loans?dryRun=false&on={today:O}&projectKey={key}",
-            [
-                "Phone,Loan amount,Disbursement date,Instalments,Outstanding principal,Interest owed,Next due date",
-                .. from one in some
-                   let due = today.AddDays(one % 10 == 0 ? -9 : 1 + one % 27)
-                   select $"+25471{one:D7},8000,{due.AddMonths(-2):O},12,7400,0,{due:O}",
-            ]);
+                [.. Floors.Office.RunningLoans(some.Select(one =>
+                    ($"+25471{one:D7}", today.AddDays(one % 10 == 0 ? -9 : 1 + one % 27))))]);
         var loans = (await node.AskAsync("{ loans { totalCount } }", new { })).GetProperty("loans");
         if (loans.GetProperty("totalCount").GetInt32() != borrowers)
             throw new InvalidOperationException($"The import has left {loans} instead of {borrowers}.");

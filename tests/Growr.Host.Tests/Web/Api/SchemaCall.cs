@@ -27,10 +27,12 @@ internal sealed record SchemaCall(string Field, string Query, Dictionary<string,
         var declared = string.Join(", ", arguments.Select(argument => $"${argument.Name}: {argument.ResolvedType}"));
         var given = string.Join(", ", arguments.Select(argument => $"{argument.Name}: ${argument.Name}"));
         var lists = arguments.Count == 0 ? ("", "") : ($"({declared})", $"({given})");
-        var selection = Selections.GetValue(field, one => Selection(one.ResolvedType!, 0));
-        return new SchemaCall(field.Name, $"{kind}{lists.Item1} {{ {field.Name}{lists.Item2} {selection} }}",
+        return new SchemaCall(field.Name, $"{kind}{lists.Item1} {{ {field.Name}{lists.Item2} {SelectionOf(field)} }}",
             arguments.ToDictionary(argument => argument.Name, argument => argument.Name == CommandId ? command : Sample(argument.ResolvedType!, id, argument.Name, own)));
     }
+
+    public static string SelectionOf(FieldType field) =>
+        Selections.GetValue(field, one => Selection(one.ResolvedType!, 0));
 
     private static bool HasId(IGraphType type) => IdsIn(type, "").Any();
 
