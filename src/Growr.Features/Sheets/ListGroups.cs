@@ -15,6 +15,8 @@ internal sealed record ListGroups(string? Id = null, DateOnly? DueOn = null, int
     {
         var (groups, branch) = (call.Get<Groups>(), call.ReadBranch(Branch));
         var rows = (await groups.RowsAsync(call.OwnTenant, Id, call.OwnAgent())).ToDictionary(row => row.Id);
+        if (DueOn is not null)
+            await call.Node.ListsAsync(call.Tenant);
         var people = branch is null && DueOn is null ? null : await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
         var due = DueOn is { } day ? OwingOn(day, people!, call.OwnAgent()) : null;
         return await this.FindAsync(rows.Keys, "group/", FindAsync, group => group.Id);
