@@ -24,25 +24,31 @@ internal static class EverythingRows
         foreach (var folder in folders)
             sides.Add(await TimedLender.StartAsync(bench, await bench.CopyAsync(folder), seed));
         for (var round = 0; round < bench.Pick(5, 2); round++)
-            foreach (var side in sides) await PlayAsync(side, round, routes);
-        foreach (var side in sides) await Files.ExportAsync(side);
-        foreach (var side in sides) await Guesses.TimeAsync(side);
+        {
+            await AtBothAsync(side => ChangeAsync(side, round, routes));
+            await AtBothAsync(Queries.TimeAsync);
+            await AtBothAsync(Pages.TimeAsync);
+            await AtBothAsync(Screens.TimeAsync);
+        }
+        await AtBothAsync(Files.ExportAsync);
+        await AtBothAsync(Guesses.TimeAsync);
         foreach (var side in sides) await Commands.TimeAsync(side, bench.Site.NewFolder());
         string[] all = [.. Fields.Subjects, .. Pages.Subjects, .. routes, .. Screens.Subjects, .. Commands.Subjects];
         Report.Print(sides[0].Timings, sides[1].Timings, all, WholeRows);
+
+        async Task AtBothAsync(Func<TimedLender, Task> work)
+        {
+            await Task.WhenAll(sides.Select(work));
+            foreach (var side in sides) await side.QuietAsync();
+        }
     }
 
-    private static async Task PlayAsync(TimedLender lender, int round, string[] routes)
+    private static async Task ChangeAsync(TimedLender lender, int round, string[] routes)
     {
         await lender.BeginRoundAsync(round);
         if (round == 0) await Story.PlayAsync(lender, "once.txt");
         await Files.UploadAsync(lender, routes);
         await Story.PlayAsync(lender, "office.txt");
-        await lender.QuietAsync();
-        await Queries.TimeAsync(lender);
-        await Pages.TimeAsync(lender);
-        await Screens.TimeAsync(lender);
-        await lender.QuietAsync();
     }
 
     /// <summary>Each member has repaid a loan in each of the last three years, and has a running one.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Growr.Features.Texts;
 using Growr.Host.Tests.Support;
@@ -29,10 +28,8 @@ internal static partial class Screens
             while (paths.TryDequeue(out var path))
             {
                 var phone = new Handset(lender.Node.Endpoint, $"{lender.Values[$"{person}Phone"]}");
-                if (path is [.. var before, _]) await phone.TypeAsync(before);
-                var began = Stopwatch.StartNew();
-                var screen = await phone.TypeAsync([.. path.TakeLast(1)]);
-                var took = began.Elapsed;
+                if (path is [.. var before, _]) await lender.Timings.InTurnAsync(() => phone.TypeAsync(before));
+                var (screen, took) = await lender.Timings.InTurnAsync(() => phone.TypeAsync([.. path.TakeLast(1)]));
                 var (id, _) = Array.Find(Known, one => one.Start.IsMatch($"{screen}\n"));
                 if (id is null || !seen.Add(id)) continue;
                 lender.Timings.Note(SubjectOf(id), $"{person} {SubjectOf(id)}", took);

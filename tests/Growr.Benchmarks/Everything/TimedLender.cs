@@ -18,6 +18,8 @@ internal sealed class TimedLender(Bench bench, NodeProcess node, Office office, 
             Timeout = TimeSpan.FromMinutes(30),
         };
 
+    private static readonly SemaphoreSlim Turn = new(1);
+
     private readonly Dictionary<string, Client> _people = new() { ["admin"] = office.Admin };
     private int _newcomers;
 
@@ -29,7 +31,7 @@ internal sealed class TimedLender(Bench bench, NodeProcess node, Office office, 
 
     public FilledLender Lender => office.Lender;
 
-    public Timings Timings { get; } = new(new(bench.Rows ?? ""));
+    public Timings Timings { get; } = new(new(bench.Rows ?? ""), Turn);
 
     /// <summary>By the names of the arguments that take them, as far as that is possible.</summary>
     public Dictionary<string, JsonNode> Values { get; } = [];

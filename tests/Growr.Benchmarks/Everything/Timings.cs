@@ -6,7 +6,8 @@ namespace Growr.Benchmarks.Everything;
 
 /// <summary>What was measured at one lender.</summary>
 /// <param name="wanted">The rows that are not skipped.</param>
-internal sealed class Timings(Regex wanted)
+/// <param name="turn">The lenders take turns row by row, so that both meet the machine in the same state.</param>
+internal sealed class Timings(Regex wanted, SemaphoreSlim turn)
 {
     private const double SlowMilliseconds = 4_000;
 
@@ -24,10 +25,17 @@ internal sealed class Timings(Regex wanted)
     /// <param name="work">Does it once.</param>
     public async Task<Outcome> TimeAsync(string subject, string row, Func<Task<Outcome>> work)
     {
-        var began = Stopwatch.StartNew();
-        var outcome = await work();
-        Note(subject, row, began.Elapsed, outcome.Refusal);
+        var (outcome, took) = await InTurnAsync(work);
+        Note(subject, row, took, outcome.Refusal);
         return outcome;
+    }
+
+    public async Task<(T Result, TimeSpan Took)> InTurnAsync<T>(Func<Task<T>> work)
+    {
+        await turn.WaitAsync();
+        var began = Stopwatch.StartNew();
+        try { return (await work(), began.Elapsed); }
+        finally { turn.Release(); }
     }
 
     public void Note(string subject, string row, TimeSpan took, string? refusal = null)
