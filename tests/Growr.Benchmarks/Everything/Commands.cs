@@ -46,8 +46,7 @@ internal static class Commands
     private static IEnumerable<string> Below(string path, Command command) => command.Subcommands.SelectMany(one =>
         Below($"{path} {one.Name}", one).Concat(one.Action is null ? [] : [$"{path} {one.Name}"]));
 
-    private static readonly string[] Variables =
-        ["program", "data", "peer", "ussd", "book", "borrowerPhone", "organizationId"];
+    private static readonly string[] Variables = ["program", "data", "peer", "ussd", "book", "borrowerPhone"];
 
     private const string Functions = """
         export GROWR_BACKUP_PASSPHRASE='nine goats under the tree'

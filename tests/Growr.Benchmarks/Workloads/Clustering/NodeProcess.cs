@@ -82,6 +82,11 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>What the node has said of each day that it closed, and its processor time until then.</summary>
     public ChannelReader<(string Line, TimeSpan Processor)> ClosedDays => _closed.Reader;
 
+    /// <summary>The key of a public book.</summary>
+    public string KeyOf(string book, string organization) => _ready.GetProperty("books").EnumerateArray()
+        .Single(one => $"{one.GetProperty("name")}" == book && $"{one.GetProperty("organization")}" == organization)
+        .GetProperty("key").GetString()!;
+
     public async Task ReadyAsync(CancellationToken stop)
     {
         await ListeningAsync(stop);
