@@ -16,7 +16,9 @@ public sealed class GroupListTests(LedgerHouse house)
         var lender = await Lender.FoundAsync(house.Lender.Gate, number: Lender.NextNumber());
         var (owing, free) = (await lender.BorrowerAsync(), await lender.BorrowerAsync("Amina Otieno"));
         var dueOn = (await lender.LoanAsync(await lender.LendAsync(owing))).Schedule[0].Due;
-        await lender.DoAsync(new SaveGroup(new("Upendo", lender.Agent.Id, [owing.Id])));
+        // A group whose members all leave would follow them to their new agent.
+        var staying = await lender.BorrowerAsync("Chebet Rono");
+        await lender.DoAsync(new SaveGroup(new("Upendo", lender.Agent.Id, [owing.Id, staying.Id])));
         await lender.DoAsync(new SaveGroup(new("Tumaini", lender.Agent.Id, [free.Id])));
 
         Assert.Equal(["Upendo"], await NamesAsync(dueOn, lender.Admin));
