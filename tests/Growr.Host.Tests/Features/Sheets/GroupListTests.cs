@@ -3,7 +3,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Sheets;
 using Growr.Host.Tests.Features.Accounting;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Sheets;
 
@@ -13,7 +12,7 @@ public sealed class GroupListTests(LedgerHouse house)
     [Fact]
     public async Task A_group_is_due_when_a_member_who_is_still_with_its_agent_has_an_instalment()
     {
-        var lender = await Lender.FoundAsync(house.Lender.Gate, number: Lender.NextNumber());
+        var lender = await house.FoundAsync();
         var (owing, free) = (await lender.BorrowerAsync(), await lender.BorrowerAsync("Amina Otieno"));
         var dueOn = (await lender.LoanAsync(await lender.LendAsync(owing))).Schedule[0].Due;
         // A group whose members all leave would follow them to their new agent.
