@@ -14,7 +14,7 @@ internal sealed class EndedLoans(PastLoans counted, CapitalAccruals countedCapit
     private readonly Dictionary<(LedgerView View, int Year, bool IsRetained), TrialBalance> _balances = [];
     private readonly PortfolioSums _yearly = new();
     private readonly Dictionary<(EntityId Arrival, DateOnly On), int> _takenBack = [];
-    private readonly Dictionary<(ProjectKey Project, Currency Currency), int> _paidOut = [];
+    private readonly Dictionary<(ProjectKey Project, Currency Currency, int Branch), int> _paidOut = [];
     private readonly Dictionary<ProjectKey, DateOnly> _lastEventOn = [];
     private readonly ProvisionTable _table = counted.Calendar.Table;
     private Dictionary<ProjectKey, DateOnly[]> _sharingDays = countedCapital.Basis;
@@ -30,9 +30,11 @@ internal sealed class EndedLoans(PastLoans counted, CapitalAccruals countedCapit
 
     public HashSet<LoanKey> ActiveKeys { get; } = [];
 
-    /// <summary>The projects that have paid out any of them.</summary>
-    public IEnumerable<(ProjectKey Project, Currency Currency)> Projects =>
-        _paidOut.Where(loans => loans.Value > 0).Select(loans => loans.Key);
+    /// <summary>The projects that have paid out any of those in a view.</summary>
+    public IEnumerable<(ProjectKey Project, Currency Currency)> ProjectsIn(LedgerView view) =>
+        from loans in _paidOut
+        where loans.Value > 0 && view.Shows(loans.Key.Branch)
+        select (loans.Key.Project, loans.Key.Currency);
 
     /// <summary>The offset up to which a later reading books events in the same way; null if there is none.</summary>
     public long? ValidUntil(BookingCalendar calendar, long offset) =>
@@ -96,7 +98,10 @@ internal sealed class EndedLoans(PastLoans counted, CapitalAccruals countedCapit
         if (loan.State is not { Status: not null, Application.ProjectKey: var project } state)
             return;
         if (state.Account is { Currency: var currency })
-            _paidOut[(project, currency)] = _paidOut.GetValueOrDefault((project, currency)) + sign;
+        {
+            var key = (project, currency, state.Branch);
+            _paidOut[key] = _paidOut.GetValueOrDefault(key) + sign;
+        }
         if (loan.Events[^1].On > _lastEventOn.GetValueOrDefault(project))
             _lastEventOn[project] = loan.Events[^1].On;
     }
@@ -112,7 +117,7 @@ internal sealed class EndedLoans(PastLoans counted, CapitalAccruals countedCapit
     public void AddTo(TrialBalance balance, LedgerView view, DateOnly? retainedUntil)
     {
         foreach (var (key, sums) in _balances)
-            if (key.View == view && key.IsRetained == (key.Year <= retainedUntil?.Year))
+            if (key.View.IsCashBasis == view.IsCashBasis && key.IsRetained == (key.Year <= retainedUntil?.Year))
                 balance.Add(sums, sign: 1);
     }
 

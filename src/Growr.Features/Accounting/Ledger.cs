@@ -23,8 +23,8 @@ internal sealed class Ledger(
     public async Task<LedgerReading> OpenAsync(
         Organization organization, DateOnly from, DateOnly until, LedgerView view, CancellationToken stop)
     {
-        // The checkpoint is read first, so that it is not ahead of the reading. Its sums are of all branches.
-        var ended = view.Branch is null ? checkpoints.Find(organization.Id, from)?.Ended : null;
+        // The checkpoint is read first, so that it is not ahead of the reading.
+        var ended = checkpoints.Find(organization.Id, from)?.Ended;
         var reading = await OpenAsync(organization, view);
         var calendar = reading.Loans.Calendar;
         var isOpen = from >= calendar.FirstOpenOn && from <= calendar.Today && from <= until;

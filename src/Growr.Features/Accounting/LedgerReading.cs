@@ -69,7 +69,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
         foreach (var (posting, _) in Postings(from, until, stop))
             balance.Add(posting, retainedUntil);
         Loans.Ended?.AddTo(balance, View, retainedUntil);
-        return balance.Accounts();
+        return balance.Accounts(View.Branch);
     }
 }
 

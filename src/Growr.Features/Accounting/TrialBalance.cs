@@ -2,10 +2,10 @@ using Growr.Actors.Accounting;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>Adds postings up by account, for a period that begins on a day.</summary>
+/// <summary>Adds postings up by branch and account, for a period that begins on a day.</summary>
 internal sealed class TrialBalance(DateOnly from)
 {
-    private readonly Dictionary<(LedgerAccount Account, Currency Currency), Sum> _sums = [];
+    private readonly Dictionary<(int Branch, LedgerAccount Account, Currency Currency), Sum> _sums = [];
 
     /// <param name="posting">Of any day up to the end of the period.</param>
     /// <param name="retainedUntil">Income and expenses up to this day count as retained earnings.</param>
@@ -16,7 +16,8 @@ internal sealed class TrialBalance(DateOnly from)
             posting = posting.Moved(account =>
                 account.Number < LedgerAccount.Interest.Number ? account : LedgerAccount.Retained);
         foreach (var (account, amount) in posting.Lines)
-            Add((account, amount.Currency), sign, posting.On < from ? new(1, Opening: amount.MinorUnits)
+            Add((posting.Branch, account, amount.Currency), sign,
+                posting.On < from ? new(1, Opening: amount.MinorUnits)
                 : amount.IsPositive ? new(1, Debit: amount.MinorUnits)
                 : new(1, Credit: -amount.MinorUnits));
     }
@@ -29,22 +30,24 @@ internal sealed class TrialBalance(DateOnly from)
     }
 
     /// <summary>The accounts that have postings, by number and currency.</summary>
-    public List<AccountBalance> Accounts() =>
+    /// <param name="branch">Null for all branches together.</param>
+    public List<AccountBalance> Accounts(int? branch) =>
     [
-        .. _sums.Where(one => one.Value.Lines > 0).Select(one => one.Value.Of(one.Key.Account, one.Key.Currency))
+        .. _sums.Where(one => one.Value.Lines > 0 && one.Key.Branch == (branch ?? one.Key.Branch))
+            .AggregateBy(one => (one.Key.Account, one.Key.Currency), default(Sum), (sum, one) => sum.Plus(one.Value, 1))
+            .Select(one => one.Value.Of(one.Key.Account, one.Key.Currency))
             .OrderBy(one => one.Account).ThenBy(one => one.Opening.Currency.Code, StringComparer.Ordinal),
     ];
 
-    private void Add((LedgerAccount, Currency) key, int sign, Sum more)
-    {
-        var sum = _sums.GetValueOrDefault(key);
-        _sums[key] = checked(new(sum.Lines + sign * more.Lines, sum.Opening + sign * more.Opening,
-            sum.Debit + sign * more.Debit, sum.Credit + sign * more.Credit));
-    }
+    private void Add((int, LedgerAccount, Currency) key, int sign, Sum more) =>
+        _sums[key] = _sums.GetValueOrDefault(key).Plus(more, sign);
 
     /// <summary>The number of lines, and their amounts in minor units.</summary>
     private readonly record struct Sum(int Lines, long Opening = 0, long Debit = 0, long Credit = 0)
     {
+        public Sum Plus(Sum more, int sign) => checked(new(Lines + sign * more.Lines, Opening + sign * more.Opening,
+            Debit + sign * more.Debit, Credit + sign * more.Credit));
+
         public AccountBalance Of(LedgerAccount account, Currency currency) => new(
             account.Number, account.Name, new(Opening, currency), new(Debit, currency), new(Credit, currency),
             new(checked(Opening + Debit - Credit), currency));

@@ -40,7 +40,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, L
             where state.Account is not null && view.Shows(state.Branch)
             let risk = PortfolioRisk.Of(state.Account!.Currency, Exposure.Of(state.Account), _last)
             select (Project: state.Application!.ProjectKey, Risk: risk);
-        var ended = (loans.Ended?.Projects ?? [])
+        var ended = (loans.Ended?.ProjectsIn(view) ?? [])
             .Select(lent => (lent.Project, Risk: PortfolioRisk.Of(lent.Currency, [], _last)));
         var shares =
             from loan in replayed.Concat(ended).OrderBy(loan => BookKeys.Loan(loan.Project, ""), StringComparer.Ordinal)

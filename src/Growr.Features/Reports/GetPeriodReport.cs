@@ -20,7 +20,7 @@ internal sealed record GetPeriodReport(DateOnly From, DateOnly Until, int? Branc
         if (Until < From)
             throw RefusedError.Invalid("until", "The last day cannot be before the first day.");
         return call.ReadBranch(Branch) is { } branch
-            ? await call.Get<PeriodCounts>().OfBranchAsync(call, From, Until, branch)
+            ? (await call.Get<PeriodCounts>().CountAsync(call, From, Until)).ReportOfBranch(branch)
             : await call.Get<PeriodCounts>().ReportAsync(call, From, Until);
     }
 }

@@ -14,4 +14,7 @@ internal sealed record PeriodCount(
 {
     /// <summary>The trial balance of all currencies, by account and currency.</summary>
     public required List<AccountBalance> Accounts { get; init; }
+
+    /// <summary>The figures of a branch's postings, and of the loans that it had on the last day.</summary>
+    public required Func<int, PeriodReport> ReportOfBranch { get; init; }
 }

@@ -41,18 +41,6 @@ internal sealed class PeriodCounts(
             organization.Id, name, stop => RunAsync(organization, from, last, isToClose, stop));
     }
 
-    /// <summary>No sums are kept for a branch, so this replays all loans.</summary>
-    /// <exception cref="RefusedError">TIMEOUT while the count goes on; RATE_LIMITED.</exception>
-    public async Task<PeriodReport> OfBranchAsync(Call call, DateOnly from, DateOnly until, int branch)
-    {
-        var (organization, today) = (call.Organization, await call.TodayAsync());
-        var last = until < today ? until : today;
-        var name = Months.Write<object?[]>([call.User, branch, from, last, today]);
-        var count = new RunningCount(from) { IsFull = true, View = new() { Branch = branch } };
-        return (await Others.AwaitAsync(organization.Id, name,
-            stop => RunAsync(organization, reading => count.Next(reading, organization, last, stop), stop))).Report;
-    }
-
     /// <summary>Waits for the count however long it takes.</summary>
     /// <exception cref="RefusedError">RATE_LIMITED.</exception>
     public async Task<PeriodCount> FinishAsync(Organization organization, DateOnly from, DateOnly until)
@@ -107,20 +95,15 @@ internal sealed class PeriodCounts(
     private LongWork<PeriodCount> QueueOf(DateOnly from, DateOnly last, DateOnly today) =>
         last == today && from == today.AddDays(1 - today.Day) ? _present : Others;
 
-    private Task<PeriodCount> RunAsync(
-        Organization organization, DateOnly from, DateOnly until, bool isToClose, CancellationToken stop) => RunAsync(
-        organization,
-        reading => isToClose
-            ? CountAll(reading, organization, from, until, stop)
-            : CountChanges(reading, organization, from, until, stop),
-        stop);
-
     private async Task<PeriodCount> RunAsync(
-        Organization organization, Func<LedgerReading, PeriodCount> count, CancellationToken stop)
+        Organization organization, DateOnly from, DateOnly until, bool isToClose, CancellationToken stop)
     {
         var reading = await ledger.OpenAsync(organization);
         return await Task.Factory.StartNew(
-            () => count(reading), stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            () => isToClose
+                ? CountAll(reading, organization, from, until, stop)
+                : CountChanges(reading, organization, from, until, stop),
+            stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
     }
 
     /// <summary>Figures that are fixed for good rest on the journal alone. They also check the checkpoint.</summary>

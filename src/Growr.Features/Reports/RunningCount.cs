@@ -24,9 +24,6 @@ internal sealed class RunningCount(DateOnly from)
     /// <summary>True to count ended loans like all others, as the figures of a closing are.</summary>
     public bool IsFull { get; init; }
 
-    /// <summary>Which branch a full count is about.</summary>
-    public LedgerView View { get; init; }
-
     /// <summary>Goes on from the checkpoint of this period or an earlier one; null without a checkpoint.</summary>
     public static RunningCount? Resume(MonthCheckpoints checkpoints, TenantId tenant, DateOnly from) =>
         checkpoints.Find(tenant, from) is { } stored && stored.ReadSums(typeof(Sums)) is Sums sums
@@ -104,10 +101,8 @@ internal sealed class RunningCount(DateOnly from)
         var own = new PeriodSums(from);
         var portfolio = PortfolioOf(own, loans.Calendar, capital);
         foreach (var posting in portfolio.Of(loan, loans.WaysOf(loan.State.Key)))
-            if (View.Shows(posting.Branch))
-                own.Balance.Add(posting, portfolio.RetainedUntil);
-        if (View.Shows(loan.State.Branch))
-            own.Tally(loan, loans.Calendar);
+            own.Balance.Add(posting, portfolio.RetainedUntil);
+        own.Tally(loan, loans.Calendar);
         foreach (var back in OtherPostings.TakenBackIn(loan))
             own.TakenBack[back] = 1;
         return own;
@@ -138,20 +133,27 @@ internal sealed class RunningCount(DateOnly from)
         _ended!.AddTo(portfolio, ledger.Others);
         _ended.AddTo(all.Balance, view: default, portfolio.RetainedUntil);
         foreach (var (posting, _) in ledger.AfterLoans(portfolio))
-            if (posting.On <= Until && View.Shows(posting.Branch))
+            if (posting.On <= Until)
                 all.Balance.Add(posting, portfolio.RetainedUntil);
-        var (until, table, balances) = (Until, calendar.TableOn(Until), all.Balance.Accounts());
-        var accounts = balances.ToLookup(account => account.Opening.Currency);
-        var figures = accounts.Select(some => some.Key).OrderBy(currency => currency.Code, StringComparer.Ordinal)
-            .Prepend(organization.Currency).Distinct()
-            .Select(currency => all.TallyOf(currency).With(accounts[currency], table, until));
+        var until = Until;
+        var table = calendar.TableOn(until);
         return new(
-            new(organization.LegalName, from, until, table, [.. figures]),
+            ReportOf(branch: null),
             new(until, ledger.Loans.Offset, (long)ledger.Others.FundingBlocks, table), calendar.Closings.Length,
             [.. ledger.Others.Open.Where(one => one.Posting.On <= until)], _loansRead)
         {
-            Accounts = balances,
+            Accounts = all.Balance.Accounts(branch: null),
+            ReportOfBranch = branch => ReportOf(branch),
         };
+
+        PeriodReport ReportOf(int? branch)
+        {
+            var accounts = all.Balance.Accounts(branch).ToLookup(account => account.Opening.Currency);
+            var figures = accounts.Select(some => some.Key).OrderBy(currency => currency.Code, StringComparer.Ordinal)
+                .Prepend(organization.Currency).Distinct()
+                .Select(currency => all.TallyOf(currency, branch).With(accounts[currency], table, until));
+            return new(organization.LegalName, from, until, table, [.. figures]);
+        }
     }
 
     /// <param name="Until">The day on which the active loans were valued.</param>

@@ -36,8 +36,8 @@ internal sealed class CountComparison(Gate gate, Organization organization, Ledg
         var resumed = RunningCount.Resume(gate.Get<MonthCheckpoints>(), organization.Id, From)
             ?.Next(reading, organization, Until, default);
         var kept = gate.Get<PeriodCounts>().CountChanges(reading, organization, From, Until, default);
-        return Difference("the kept report", Months.Write(full.Report), Months.Write(kept.Report))
-            ?? Difference("the stored report", Months.Write(full.Report), Months.Write((resumed ?? kept).Report));
+        return Difference("the kept report", ReportsOf(full), ReportsOf(kept))
+            ?? Difference("the stored report", ReportsOf(full), ReportsOf(resumed ?? kept));
     }
 
     /// <returns>Null if there is no difference, or no checkpoint yet.</returns>
@@ -59,9 +59,12 @@ internal sealed class CountComparison(Gate gate, Organization organization, Ledg
             string.Join('\n', resumed.Where(sums => sums.On < Today)));
     }
 
+    private string ReportsOf(PeriodCount count) => Months.Write<PeriodReport[]>(
+        [count.Report, .. organization.BranchList().Items.Select(branch => count.ReportOfBranch(branch.Number))]);
+
     private string Exports(LedgerReading ledger, IReadOnlyList<LedgerView> views)
     {
-        var rows = new PastRows(ledger.Loans, From, Until, default, default);
+        var rows = new PastRows(ledger.Loans, From, Until, views[0], default);
         object[] lines =
         [
             .. ledger.Postings(From, Until, default).Where(placed => placed.Posting.On >= From)

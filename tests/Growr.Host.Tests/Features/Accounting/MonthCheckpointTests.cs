@@ -7,6 +7,7 @@ using Growr.Features.Exports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -84,6 +85,9 @@ public sealed class MonthCheckpointTests(PostgresServer server)
         await host.StopAsync();
         await RestartAsync(host);
         Assert.Equal(before, await ReportAsync());
+        await _lender.DoAsync(new SaveBranch("Bondo"));
+        var ofHeadOffice = await _lender.AskAsync(new GetPeriodReport(ThisMonth, _today, OfficeLists.HeadOffice));
+        Assert.Equal(before, Months.Write(ofHeadOffice));
         Assert.Equal(0, _lender.Gate.Get<Ledger>().LoansRead);
 
         foreach (var name in ExportTables.Names.Remove("funding"))

@@ -11,9 +11,9 @@ internal static class KeptMonthCheck
         var month = await CountComparison.OpenAsync(office.Host.Gate, office.Tenant);
         // Exports replay every loan five times, so they are compared on some days, and in one view.
         var day = month.Today.DayNumber;
+        var view = LedgerView.All[day % LedgerView.All.Count] with { Branch = day % 3 < 2 ? day % 3 : null };
         var difference = day % 5 == 0
-            ? month.DifferenceOfExports(LedgerView.All[day % LedgerView.All.Count])
-                ?? await month.DifferenceOfSharesAsync(office.Project)
+            ? month.DifferenceOfExports(view) ?? await month.DifferenceOfSharesAsync(office.Project)
             : null;
         difference ??= month.DifferenceOfReports();
         if (difference is not null)
