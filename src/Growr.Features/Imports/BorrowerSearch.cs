@@ -23,26 +23,31 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     private ILookup<string, PersonEntry>? _byPhone;
     private ILookup<string, PersonEntry>? _byName;
 
-    /// <summary>Reads the people whom some rows can mean.</summary>
-    /// <remarks>LIMIT: if a row has only a name, all people of the organization are looked at.</remarks>
+    /// <summary>For the borrowers of some rows.</summary>
     public static async Task<BorrowerSearch> OfAsync(
-        Organization lender, IEnumerable<ListRow> rows, People people, PeopleIndex index, MemberImports members)
+        Organization lender, IEnumerable<ListRow> rows, People people, PeopleIndex index, MemberImports members) =>
+        new(await MeantByAsync(lender, rows.Select(Mention.OfBorrower), people, index, members), lender.Country);
+
+    /// <summary>Reads the people whom some mentions can mean.</summary>
+    /// <remarks>LIMIT: if one has only a name, all people of the organization are looked at.</remarks>
+    public static async Task<IEnumerable<PersonEntry>> MeantByAsync(
+        Organization lender, IEnumerable<Mention> mentions, People people, PeopleIndex index, MemberImports members)
     {
         var (numbers, names, found) = (new List<string>(), new HashSet<string>(), new List<PersonEntry>());
         var indexed = await index.OfAsync(lender.Id);
-        foreach (var row in rows)
-            if (MemberImports.Canonical(row["member"]).Length > 0)
-                numbers.Add(row["member"]);
-            else if (ContactOf(row["phone"], lender.Country) is { } phone)
+        foreach (var mention in mentions.Distinct())
+            if (MemberImports.Canonical(mention.Number).Length > 0)
+                numbers.Add(mention.Number);
+            else if (ContactOf(mention.Phone, lender.Country) is { } phone)
                 found.AddRange(indexed.WithContact(phone.Value));
-            else if (MemberList.NameOf(row) is { Length: > 0 } name)
-                names.Add(NameKey(name));
+            else if (mention.Name.Length > 0)
+                names.Add(NameKey(mention.Name));
         found.AddRange((await people.FindAsync(lender.Id, await members.WithNumbersAsync(lender.Id, numbers))).Values);
         found.AddRange(indexed.WithCards());
         if (names.Count > 0)
             found.AddRange(
                 await people.AllAsync(lender.Id).Where(person => names.Contains(NameKey(person.Name))).ToListAsync());
-        return new(found.DistinctBy(person => person.Id), lender.Country);
+        return found.DistinctBy(person => person.Id);
     }
 
     public (PersonEntry? Borrower, ImportFault? Fault) Find(ListRow row) =>

@@ -1,5 +1,6 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
+using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
@@ -13,6 +14,9 @@ internal sealed class GuarantorImport(GrowrNode node, UserAccounts users, Guaran
     public static readonly FileUse Use = new("importGuarantors", Access.To(Act.MoveLoans)) { IsChange = true };
 
     protected override SecurityList ReaderOf(ListedLoans loans, DateOnly today) => new GuarantorList(loans);
+
+    protected override IEnumerable<Mention> MentionsIn(ListRow row) =>
+        base.MentionsIn(row).Concat(GuarantorList.MentionsIn(row));
 
     protected override Task CompareAsync(Run run) => run.EachLoanAsync(async (loan, rows) =>
     {

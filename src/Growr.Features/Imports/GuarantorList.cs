@@ -31,7 +31,7 @@ internal sealed class GuarantorList(ListedLoans loans) : SecurityList(loans)
 
     protected override string NameOf(SecurityImportRow row) => row.Guarantor!.Id.Value;
 
-    protected override SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, ListedLoans.Entry loan)
+    protected override SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, NamedLoan loan)
     {
         var (guarantor, nobody) = Find(row);
         if (guarantor is null)
@@ -44,18 +44,23 @@ internal sealed class GuarantorList(ListedLoans loans) : SecurityList(loans)
             : read;
     }
 
-    private (PersonEntry?, ImportFault?) Find(ListRow row)
+    /// <summary>What the row can mean by its guarantor. A plain "Guarantor" can have either kind of number.</summary>
+    public static Mention[] MentionsIn(ListRow row)
     {
-        var (number, phone, name) = (Given("guarantorNumber"), Given("guarantorPhone").Value, Given("guarantor"));
-        if (number.Value is not "" || phone is not "" || !name.Value.Any(char.IsDigit))
-            return _members.Find(number, MemberList.Plain(phone), name.Value);
-        // A plain "Guarantor" can have either kind of number.
-        var byNumber = _members.Find(name, "", "");
-        return byNumber.Borrower is null && _members.Find(number, name.Value, "").Borrower is { } byPhone
-            ? (byPhone, null)
-            : byNumber;
+        var (number, phone, name) = (Given("guarantorNumber"), Given("guarantorPhone"), Given("guarantor"));
+        return number is not "" || phone is not "" || !name.Any(char.IsDigit)
+            ? [new(number, MemberList.Plain(phone), name)]
+            : [new(name, "", ""), new("", name, "")];
 
-        Cell Given(string column) => Cell.Of(row, column) with { Value = MemberList.Given(row, column) ?? "" };
+        string Given(string column) => MemberList.Given(row, column) ?? "";
+    }
+
+    private (PersonEntry? Guarantor, ImportFault? Fault) Find(ListRow row)
+    {
+        var cell = Cell.Of(row, MemberList.Given(row, "guarantorNumber") is null ? "guarantor" : "guarantorNumber");
+        var found = Array.ConvertAll(
+            MentionsIn(row), one => _members.Find(cell with { Value = one.Number }, one.Phone, one.Name));
+        return found.FirstOrDefault(one => one.Borrower is not null, found[0]);
     }
 
     // "Member number of the guarantor" is not the borrower's.

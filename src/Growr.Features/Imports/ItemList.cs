@@ -36,7 +36,7 @@ internal sealed partial class ItemList(ListedLoans loans, DateOnly today) : Secu
 
     protected override string NameOf(SecurityImportRow row) => row.Item!.Identifier;
 
-    protected override SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, ListedLoans.Entry loan)
+    protected override SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, NamedLoan loan)
     {
         var name = Cell.Of(row, OwnColumns.First(column => MemberList.IsGiven(row[column])));
         if ((name.DecimalsFault ?? NameFault(name)) is { } spoilt)

@@ -36,7 +36,7 @@ internal sealed class RepaymentImport(
         var index = await peopleIndex.LinkedAsync(lender.Id);
         var reader = new RepaymentList(
             await BorrowerSearch.OfAsync(lender, list.Rows, people, peopleIndex, imports),
-            LoanNumbers.Of(list.Rows, index, lookup), lender.Currency);
+            new(new IndexedLoans(index, lookup).NumberedAndLent), lender.Currency);
         var rows = list.Rows.Select(reader.Read).ToList();
         var listed = rows.Select(row => row.Borrower?.Id).OfType<ActorId>().ToHashSet();
         var absent = call.ReadBranch(sent.Branch) is { } branch

@@ -60,15 +60,15 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
         if (amount.IsZero)
             return Ignored("This line has no amount, so nothing is posted for it.");
         _sum += amount.MinorUnits;
-        read = read with { Amount = amount, LoanKey = loan };
+        read = read with { Amount = amount, LoanKey = loan?.Key };
         if (borrower is null)
             return read with { Reason = nobody };
         return read with
         {
             Outcome = LoanOutcomeOfImport.New,
             Borrower = BorrowerName.Of(borrower),
-            Warning = _lines.TryAdd((borrower.Id, loan), row.Line) ? null
-                : $"Line {_lines[(borrower.Id, loan)]} is for the same member. Their amounts are added.",
+            Warning = _lines.TryAdd((borrower.Id, loan?.Key), row.Line) ? null
+                : $"Line {_lines[(borrower.Id, loan?.Key)]} is for the same member. Their amounts are added.",
         };
 
         RepaymentImportRow EndOfSection(string why)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
@@ -24,13 +25,15 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
             return ImportAnswer.Asking(list);
         await call.Books.CaughtUpAsync();
         await call.Node.ListsAsync(lender.Id);
-        // Exports give a member without a number the short one.
-        var people = await call.Get<People>().AllAsync(lender.Id)
-            .Select(person => person with { Number = person.ShownNumber }).ToDictionaryAsync(person => person.Id);
-        var rows = ReaderOf(await LoansAsync(call, people), today).Read(list.Rows);
+        var index = await call.Get<PeopleIndex>().LinkedAsync(lender.Id);
+        var members = await MembersAsync(call, index, [.. list.Rows.SelectMany(MentionsIn)]);
+        var loans = new IndexedLoans(index, call.Get<LoanLookup>());
+        var rows = ReaderOf(new(new(loans.Numbered), members, loans.ImportedAndOwed), today).Read(list.Rows);
 
         // Until the loans have their rows, none of these people is erased, and no other loan takes an item.
-        var locks = rows.SelectMany(row => new[] { row.Borrower?.Id.Value, row.Guarantor?.Id.Value }).OfType<string>();
+        var people = await call.Get<People>().FindAsync(
+            lender.Id, rows.SelectMany(row => new[] { row.Borrower?.Id, row.Guarantor?.Id }).OfType<ActorId>());
+        var locks = people.Keys.Select(person => person.Value);
         using var turn = await call.Get<ApplicantLocks>().AcquireAsync(
             form.IsDryRun ? [] : locks.Append(CollateralRegister.LockOf(lender.Id)), file.Stop);
         var run = new Run(call, rows, people);
@@ -49,27 +52,27 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
 
     protected abstract SecurityList ReaderOf(ListedLoans loans, DateOnly today);
 
+    protected virtual IEnumerable<Mention> MentionsIn(ListRow row) => [Mention.OfBorrower(row)];
+
     /// <summary>Finds out which of the new rows the loans have already, or cannot take.</summary>
     protected abstract Task CompareAsync(Run run);
 
     protected abstract Task TakeAsync(Run run);
 
-    /// <remarks>LIMIT: all people and loans of the organization are read.</remarks>
-    private static async Task<ListedLoans> LoansAsync(Call call, Dictionary<ActorId, PersonEntry> people)
+    /// <summary>Exports give a member without a number the short one.</summary>
+    private static async Task<BorrowerSearch> MembersAsync(Call call, IndexedPeople index, List<Mention> mentions)
     {
-        var index = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
-        var loans =
-            from one in index.WithOwners(index.Lists.Rows(Tables.Loans, new()))
-            where one.Borrower is not null
-            let loan = one.Row
-            select new ListedLoans.Entry(loan.Key, one.Borrower!, loan.ContractAmount, loan.StartDate ?? loan.AppliedOn,
-                loan is { IsImported: true, Outstanding.IsPositive: true, Status: not LoanStatus.Cancelled });
-        return new([.. loans], new(people.Values, call.Organization.Country),
-            number => call.Get<LoanLookup>().ImportedKeyOf(call.Tenant, number));
+        var meant = await BorrowerSearch.MeantByAsync(
+            call.Organization, mentions, call.Get<People>(), call.Get<PeopleIndex>(), call.Get<MemberImports>());
+        var numbered = mentions.Select(one => one.Number).Distinct().SelectMany(index.WithShortNumber);
+        return new(
+            meant.UnionBy(numbered, person => person.Id).Select(person => person with { Number = person.ShownNumber }),
+            call.Organization.Country);
     }
 
     /// <summary>One sending of a list. Its rows change as their outcomes become known.</summary>
-    protected sealed record Run(Call Call, List<SecurityImportRow> Rows, Dictionary<ActorId, PersonEntry> People)
+    protected sealed record Run(
+        Call Call, List<SecurityImportRow> Rows, IReadOnlyDictionary<ActorId, PersonEntry> People)
     {
         /// <summary>How many guarantees or items each loan had when it was compared.</summary>
         public ConcurrentDictionary<LoanKey, int> Known { get; } = [];

@@ -37,7 +37,7 @@ internal abstract partial class SecurityList(ListedLoans loans)
     protected abstract string[] OwnColumns { get; }
 
     /// <summary>Reads those columns of a row whose loan and amount are known.</summary>
-    protected abstract SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, ListedLoans.Entry loan);
+    protected abstract SecurityImportRow ReadOwn(ListRow row, SecurityImportRow read, NamedLoan loan);
 
     /// <summary>What a loan has only once.</summary>
     protected abstract string NameOf(SecurityImportRow row);

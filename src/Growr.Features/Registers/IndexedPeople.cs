@@ -30,6 +30,10 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
     /// <summary>By the canonical form of a member number.</summary>
     public List<PersonEntry> WithNumber(string number) => With(new(TermKind.Number, number));
 
+    /// <summary>By the <see cref="ShortNumber"/> of their ID.</summary>
+    public List<PersonEntry> WithShortNumber(string number) =>
+        Open(Beginning(ShortNumber.KeyStartOf(number), int.MaxValue));
+
     /// <summary>By the SHA-256 of a phone's digits, in hex.</summary>
     public List<PersonEntry> WithPhoneHash(string hash) => With(new(TermKind.PhoneHash, hash.ToUpperInvariant()));
 
@@ -42,7 +46,7 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
         var clues = search.Clues.Select(one => one with { Terms = [.. one.Terms, new(TermKind.Number, one.Proof)] });
         var (named, numbered) = search.Clues is []
             ? (lists.Rows(PersonRow.Table, new()), [])
-            : Candidates([.. clues], WithShortNumber);
+            : Candidates([.. clues], (clue, limit) => Beginning(clue.ShortKey, limit));
         var rows = named.UnionBy(numbered, row => row.Id).ToList();
         return Enumerable.Zip(rows, keys.Open(rows))
             .Where(one => search.Fits(one.Second, [], one.Second.Number, one.First.IsGone ? null : one.First.Id));
@@ -55,7 +59,7 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
         return Enumerable.Zip(rows, keys.Open(rows));
     }
 
-    private List<PersonRow> WithShortNumber(Clue clue, int limit) => clue.ShortKey is { } start
+    private List<PersonRow> Beginning(string? start, int limit) => start is not null
         ? lists.Rows(PersonRow.Table, new RowQuery { Limit = limit }.Beginning("id", start.ToLowerInvariant()))
         : [];
 

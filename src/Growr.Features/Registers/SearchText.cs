@@ -93,9 +93,7 @@ internal sealed class SearchText
             ShortKey = ShortKey,
         };
 
-        // Receipts and phones show a key up to its first dash.
-        private string? ShortKey { get; } =
-            Reference.Length == 8 && Reference.All(char.IsAsciiHexDigit) ? $"{Reference}-" : null;
+        private string? ShortKey { get; } = ShortNumber.KeyStartOf(Reference);
 
         // Within a country numbers begin with a zero that they lack behind its code; 00 stands for the plus.
         public bool FitsPerson(PersonEntry person) =>

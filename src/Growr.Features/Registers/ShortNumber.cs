@@ -15,6 +15,10 @@ internal static class ShortNumber
 
     public static string Of(string key) => (key.Length < 8 ? key : $"{key[..4]}-{key[4..8]}").ToUpperInvariant();
 
+    /// <summary>How the keys with a number begin, in capitals; null if the text cannot be such a number.</summary>
+    public static string? KeyStartOf(string text) =>
+        Reference.Canonical(text) is { Length: 8 } number && number.All(char.IsAsciiHexDigit) ? $"{number}-" : null;
+
     /// <summary>The number that the organization has given a member, or else this one.</summary>
     public static string Of(User member) => member.Membership?.Number ?? Of(member.Id.Value);
 }

@@ -114,10 +114,18 @@ public sealed class RepaymentListTests
 
     private static List<RepaymentImportRow> Read(string list)
     {
-        var loans = new LoanNumbers(Owners, number => number == "0077" ? His : new("unknown"));
+        var loans = new LoanNumbers(numbers =>
+        [
+            .. from loan in Owners
+               where numbers.Any(number => loan.Key == His && number == "0077" || IsShortNumber(number, loan.Key))
+               select new NamedLoan(loan.Key, loan.Value, Kes("5000"), Today),
+        ]);
         var members = new BorrowerSearch([Amina, Barasa, Person("Chebet Rono", "0120")], "KE");
         return [.. FileOf(list).Rows.Select(new RepaymentList(members, loans, Shillings).Read)];
     }
+
+    private static bool IsShortNumber(string number, LoanKey key) =>
+        ShortNumber.KeyStartOf(number) is { } start && key.Value.StartsWith(start, StringComparison.OrdinalIgnoreCase);
 
     private static ListFile FileOf(string list) => ListFile.Read(
         new MemoryStream(Encoding.UTF8.GetBytes(list.Replace('|', '\n'))), RepaymentList.Form, new(Shillings, Today));

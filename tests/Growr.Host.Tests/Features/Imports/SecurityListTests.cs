@@ -133,12 +133,16 @@ public sealed class SecurityListTests
     private static List<SecurityImportRow> Items(string list) =>
         new ItemList(Loans(), Today).Read(FileOf(list, ItemList.Form).Rows);
 
-    private static ListedLoans Loans() => new(
+    private static ListedLoans Loans()
+    {
+        List<NamedLoan> all =
         [
             .. from loan in ((string Number, PersonEntry Borrower)[])[("L-1", Amina), ("0077", Amina), ("L-3", Barasa)]
-               select new ListedLoans.Entry(new(loan.Number), loan.Borrower, Kes("6000"), PaidOutOn, true),
-        ],
-        new([Amina, Barasa, Chebet], "KE"), _ => null);
+               select new NamedLoan(new(loan.Number), loan.Borrower, Kes("6000"), PaidOutOn),
+        ];
+        return new(new(numbers => all.FindAll(loan => numbers.Contains(loan.Key.Value))),
+            new([Amina, Barasa, Chebet], "KE"), borrower => all.FindAll(loan => loan.Borrower == borrower));
+    }
 
     private static ListFile FileOf(string list, ListForm form) => ListFile.Read(
         new MemoryStream(Encoding.UTF8.GetBytes(list.Replace('|', '\n'))), form, new(Kes("1").Currency, Today));

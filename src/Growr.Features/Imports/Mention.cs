@@ -1,0 +1,9 @@
+using Growr.Actors.Statements;
+
+namespace Growr.Features.Imports;
+
+/// <summary>How a row names a person. What it does not give is empty.</summary>
+internal sealed record Mention(string Number, string Phone, string Name)
+{
+    public static Mention OfBorrower(ListRow row) => new(row["member"], row["phone"], MemberList.NameOf(row));
+}
