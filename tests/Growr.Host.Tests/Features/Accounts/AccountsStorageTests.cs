@@ -2,6 +2,7 @@ using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Host.Tests.Backup.Moving;
 using Growr.Host.Tests.Support;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
@@ -68,6 +69,17 @@ public sealed class AccountsStorageTests(PostgresServer server)
         using var store = await TestStore.OpenAsync("", await own.NewDatabaseAsync());
         await own.StopAsync();
         await Assert.ThrowsAsync<StorageException>(() => AddAsync(store));
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task Commits_that_follow_each_other_use_their_receipts_again()
+    {
+        await using var host = new TestHost(await server.NewDatabaseAsync());
+        var store = (await host.StartAsync()).Get<AccountsStore>();
+        for (var commit = 0; commit < 40; commit++) await AddAsync(store);
+        var lanes = store.Read(connection => connection.Scalar($"SELECT count(*) FROM {Receipts.Table}"));
+        // The jobs of the start commit beside them.
+        Assert.InRange((long)lanes!, 1, 20);
     }
 
     private static Task<int> AddAsync(AccountsStore store) =>

@@ -15,6 +15,7 @@ public sealed class Receipt : IDisposable
     private readonly ServerLink _link;
     private readonly NpgsqlConnection _connection;
     private readonly StandbyWait _wait;
+    private bool _hasEnded;
 
     internal Receipt(Receipts receipts, ServerLink link, NpgsqlConnection connection)
     {
@@ -35,6 +36,8 @@ public sealed class Receipt : IDisposable
     /// <exception cref="NpgsqlException">It may be lost, and must not be acknowledged.</exception>
     public void Confirm()
     {
+        // EF Core has closed its connection by now, which must not pass for a lost one.
+        _hasEnded = true;
         _wait.RequireConfirmed();
         // The next server may have been checked already, without this receipt.
         _link.UnlessCut(() => _receipts.Confirm(_lane));
@@ -44,6 +47,6 @@ public sealed class Receipt : IDisposable
     {
         _wait.Dispose();
         if (_wait.WasCancelled) _link.Owner.DoubtStandby();
-        _receipts.GiveBack(_lane, mayBeLocked: _connection.State != ConnectionState.Open);
+        _receipts.GiveBack(_lane, mayBeLocked: !_hasEnded && _connection.State != ConnectionState.Open);
     }
 }
