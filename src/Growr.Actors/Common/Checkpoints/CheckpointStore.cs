@@ -27,7 +27,7 @@ public sealed class CheckpointStore(CheckpointTables database) : Setup
     private readonly ConcurrentDictionary<EntityId, long> _distrusted = [];
 
     // Apart, so that the many pages of items do not push out the few above them.
-    private readonly Tuple<PageLink, ItemPage>?[] _leaves = new Tuple<PageLink, ItemPage>?[512];
+    private readonly Tuple<PageLink, ItemPage>?[] _leaves = new Tuple<PageLink, ItemPage>?[4096];
     private readonly Tuple<PageLink, ItemPage>?[] _branches = new Tuple<PageLink, ItemPage>?[1024];
 
     public CheckpointTables Database => database;
@@ -64,9 +64,8 @@ public sealed class CheckpointStore(CheckpointTables database) : Setup
         if (Place(_leaves, link) is { } leaf && leaf.Item1 == link) return leaf.Item2;
         try
         {
-            var found = database.Use(connection => connection.Rows(
-                $"SELECT data FROM checkpoint_page WHERE {OfOwner} AND page = @p3", row => row.GetValue(0) as byte[],
-                owner.Tenant.Value, NameOf(owner), link.Number));
+            var found = database.Read(
+                new(PageQuery, owner.Tenant.Value, NameOf(owner), link.Number), row => row.GetValue(0) as byte[]);
             if (found is not [{ } bytes] || PageLink.HashOf(bytes) != link.Hash)
                 throw new CheckpointException("A page of the checkpoint is missing or damaged.");
             var page = new ItemPage(bytes);
@@ -159,4 +158,5 @@ public sealed class CheckpointStore(CheckpointTables database) : Setup
     private static StoredForm HeadForm => StoredForm.Of(typeof(CheckpointHead));
 
     private const string OfOwner = "tenant = @p1 AND owner = @p2";
+    private const string PageQuery = $"SELECT data FROM checkpoint_page WHERE {OfOwner} AND page = @p3";
 }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 
@@ -28,6 +29,9 @@ public sealed class CheckpointTables(Database journal) : IDisposable
 
     /// <exception cref="DbException">The database cannot be used.</exception>
     public T Use<T>(Func<DbConnection, T> use) => _tables.UseNow(use);
+
+    /// <inheritdoc cref="Database.Read"/>
+    public List<T> Read<T>(Sql query, Func<IDataRecord, T> read) => _tables.Read(query, read);
 
     /// <summary>One transaction.</summary>
     /// <exception cref="DbException">The database cannot be used.</exception>

@@ -106,6 +106,9 @@ public abstract class Database(DatabaseOptions options) : IDisposable
     /// <summary>Reads rows by a prepared statement, in one round trip and without a retry.</summary>
     public abstract Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read);
 
+    /// <summary>The same on the caller's thread.</summary>
+    public abstract List<T> Read<T>(Sql query, Func<IDataRecord, T> read);
+
     /// <summary>Commits prepared statements, all or none, in one round trip and without a retry.</summary>
     public abstract Task WriteAsync(IEnumerable<Sql> statements);
 

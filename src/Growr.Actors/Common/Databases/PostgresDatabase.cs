@@ -148,6 +148,16 @@ public sealed class PostgresDatabase : Database
         return rows;
     }
 
+    public override List<T> Read<T>(Sql query, Func<IDataRecord, T> read)
+    {
+        using var connection = Connect(_batches);
+        using var batch = BatchOf(connection, [query]);
+        using var reader = batch.ExecuteReader();
+        var rows = new List<T>();
+        while (reader.Read()) rows.Add(read(reader));
+        return rows;
+    }
+
     public override async Task WriteAsync(IEnumerable<Sql> statements)
     {
         await using var connection = await ConnectAsync(_batches, default);

@@ -79,7 +79,10 @@ public class SqliteDatabase(string path, DatabaseOptions? options = null) : Data
     }
 
     public override Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read) =>
-        Task.FromResult(UseNow(connection => connection.Rows(query.Text, read, query.Values)));
+        Task.FromResult(Read(query, read));
+
+    public override List<T> Read<T>(Sql query, Func<IDataRecord, T> read) =>
+        UseNow(connection => connection.Rows(query.Text, read, query.Values));
 
     public override Task WriteAsync(IEnumerable<Sql> statements) => Task.FromResult(ChangeNow(null, connection =>
     {

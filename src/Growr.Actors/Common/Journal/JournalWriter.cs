@@ -42,33 +42,22 @@ public sealed class JournalWriter : SqlWriteJournal
         Action<IPersistentRepresentation> recoveryCallback)
     {
         var serialization = context.System.Serialization;
-        var (next, left) = (Math.Max(fromSequenceNr, 1), max);
-        // The check reads the database too, so the replay holds no connection meanwhile.
-        while (await ReplayUntilHoleAsync()) _holes?.RequireAccepted(EntityId.Parse(persistenceId));
-
-        async Task<bool> ReplayUntilHoleAsync()
+        var next = Math.Max(fromSequenceNr, 1);
+        // SQLite answers on the caller's thread, which may be the journal's.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        for (var left = max; left > 0; left -= ReplayedMax)
         {
-            // SQLite answers on the caller's thread, which may be the journal's.
-            await using var connection =
-                await _database.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-            await using var command = PlainSql.Command(connection, """
-                SELECT message, identifier, manifest, sequence_number FROM journal
-                WHERE persistence_id = @p1 AND sequence_number BETWEEN @p2 AND @p3 ORDER BY sequence_number LIMIT @p4
-                """, [persistenceId, next, toSequenceNr, left]);
-            await using var row = await command.ExecuteReaderAsync();
-            while (await row.ReadAsync())
+            var rows = await _database.ReadAsync(
+                new(Replay, persistenceId, next, toSequenceNr, Math.Min(left, ReplayedMax)),
+                row => (row.GetInt64(0), (byte[])row.GetValue(1), row.GetInt32(2), row.GetString(3)));
+            foreach (var (number, message, serializer, manifest) in rows)
             {
-                var number = row.GetInt64(3);
-                if (number != next)
-                {
-                    next = number;
-                    return true;
-                }
-                var @event = serialization.Deserialize((byte[])row.GetValue(0), row.GetInt32(1), row.GetString(2));
+                if (number != next) _holes?.RequireAccepted(EntityId.Parse(persistenceId));
+                var @event = serialization.Deserialize(message, serializer, manifest);
                 recoveryCallback(new Persistent(@event, number, persistenceId));
-                (next, left) = (next + 1, left - 1);
+                next = number + 1;
             }
-            return false;
+            if (rows.Count < ReplayedMax) return;
         }
     }
 
@@ -95,6 +84,15 @@ public sealed class JournalWriter : SqlWriteJournal
         _queue.Dispose();
         base.PostStop();
     }
+
+    private const int ReplayedMax = 1_000;
+
+    // PostgreSQL keeps a plan that it made for an empty journal. Only the unique index can compare these pairs.
+    private const string Replay = """
+        SELECT sequence_number, message, identifier, manifest FROM journal
+        WHERE (persistence_id, sequence_number) >= (@p1, @p2) AND (persistence_id, sequence_number) <= (@p1, @p3)
+        ORDER BY persistence_id, sequence_number LIMIT @p4
+        """;
 
     private sealed record Started : INoSerializationVerificationNeeded;
 }
