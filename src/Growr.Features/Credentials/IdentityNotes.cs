@@ -55,7 +55,9 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
         var own = kept.Where(held => KycIdentity.Of(held.Content).Count > 0).ToList();
         var shown = (answer?.Presentations ?? []).Select(one => one.Read()?.Content).OfType<PresentedCredential>()
             .Where(one => KycIdentity.Of(one).Count > 0).ToList();
-        await verifiers.LearnNamesAsync(shown.Concat(own.Select(held => held.Content)).Select(one => one.Issuer));
+        // An issuer that is not trusted under this name may be trusted under an earlier one.
+        await verifiers.LearnNamesAsync(
+            from one in shown.Concat(own.Select(held => held.Content)) where !IsTrusted(one) select one.Issuer);
         own.RemoveAll(held => !IsTrusted(held.Content));
         await verifiers.LearnSignersAsync(own);
         return [.. shown.Where(IsTrusted)

@@ -25,7 +25,9 @@ internal sealed class MovedIssuers(
     {
         var lenders = new Dictionary<string, string?>();
         foreach (var did in dids)
-            lenders[did] = SignedForm.IsDid(did) ? did : await LenderOfAsync(did, asker.Value);
+            lenders[did] = did.StartsWith(DidKey.Prefix, StringComparison.Ordinal)
+                ? did
+                : await LenderOfAsync(did, asker.Value);
         var known = await organizations.KnownAmongAsync(lenders.Values.OfType<string>());
         var moved = new Dictionary<string, MovedIssuer?>();
         foreach (var (did, lender) in lenders)

@@ -19,8 +19,8 @@ internal sealed class PartnerList(GrowrNode node, AccountsStore store, DoneComma
     private readonly KeyedLock _turns = new();
 
     /// <summary>The organization of this node that has a DID. A sandbox is nobody's partner.</summary>
-    public TenantId? HostedHere(string did) => SignedForm.IsDid(did)
-        && node.Identities.OrganizationOf(did) is { } tenant && node.Has(tenant) && !node.IsSandbox(tenant)
+    public TenantId? HostedHere(string did) => node.Identities.OrganizationOf(did) is { } tenant
+        && SignedForm.IsDid(did) && node.Has(tenant) && !node.IsSandbox(tenant)
         ? tenant
         : null;
 

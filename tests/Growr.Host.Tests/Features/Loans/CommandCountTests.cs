@@ -16,7 +16,7 @@ public sealed class CommandCountTests
     private static readonly Dictionary<string, Counts> Expected = new()
     {
         ["createPresentationRequest"] = new(Commits: 2, Statements: 3, Messages: 2),
-        ["applyForLoan"] = new(Commits: 8, Statements: 19, Messages: 7),
+        ["applyForLoan"] = new(Commits: 8, Statements: 18, Messages: 7),
         ["requestPaymentCode"] = new(Commits: 4, Statements: 7, Messages: 3),
         ["confirmRepayment"] = new(Commits: 5, Statements: 8, Messages: 5),
     };
