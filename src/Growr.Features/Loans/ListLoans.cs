@@ -90,7 +90,7 @@ internal sealed record ListLoans(
         if (call.Scope == Scope.Self)
         {
             var own = (await OwnAsync(call, lists, query)).Where(Fits).ToList();
-            return new(own.ConvertAll(one => one.Item1), _ => own);
+            return new(query, _ => own.ConvertAll(one => one.Item1), _ => own);
         }
         List<Clue> clues = [.. search?.Clues ?? []];
         if (name.Length > 0)
@@ -100,15 +100,19 @@ internal sealed record ListLoans(
         var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
         if (BorrowerId is null && name is ""
             && await LoanRefSearch.FindAsync(call, lists, query, Search) is [_, ..] referred)
-            return new([.. referred], people.WithOwners);
-        var loans = BorrowerId is { } id
-            ? people.RowsOf(Tables.Loans, query, [id])
-            : people.Candidates(Tables.Loans, query, clues).UnionBy(
-                lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()])), one => one.Id);
-        var found = new Matches<LoanEntry>([.. loans], some => people.WithOwners(some).Where(Fits));
-        return BorrowerId is null && name is "" && found.IsEmpty
-            ? new([.. await AgreementSearch.FindAsync(call, lists, query, Search)], people.WithOwners)
-            : found;
+            return new(query, _ => [.. referred], people.WithOwners);
+        if (BorrowerId is { } id)
+            return new(query, part => people.RowsOf(Tables.Loans, part, [id]), Fitting);
+        var candidates = people.Candidates(Tables.Loans, query, clues);
+        var imported = lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()]));
+        var found = new Matches<LoanEntry>(
+            query, part => [.. candidates(part).UnionBy(imported, one => one.Id)], Fitting);
+        if (name is not "" || !found.IsEmpty)
+            return found;
+        var signed = await AgreementSearch.FindAsync(call, lists, query, Search);
+        return new(query, _ => [.. signed], people.WithOwners);
+
+        IEnumerable<(LoanEntry, PersonEntry?)> Fitting(List<LoanEntry> some) => people.WithOwners(some).Where(Fits);
 
         bool Fits((LoanEntry, PersonEntry?) one) => one is var (loan, borrower)
             && (name.Length == 0 || borrower?.Sought.Contains(name, StringComparison.Ordinal) == true)

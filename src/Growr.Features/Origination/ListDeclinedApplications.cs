@@ -50,7 +50,7 @@ internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, s
         }
         call.NeedsPeople();
         var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
-        var found = people.WithOwners(people.Candidates(Tables.Declined, query, search.Clues))
+        var found = people.WithOwners(people.Candidates(Tables.Declined, query, search.Clues)(query))
             .Where(one => search.Fits(one.Borrower, [one.Row.Amount], one.Row.Key.Value)).ToList();
         return (listed.Of(found), found.Count);
     }

@@ -72,7 +72,7 @@ internal sealed record ListPayments(
         if (people is not null && search is { Clues: [_, ..] clues })
         {
             var found = new Matches<PaymentEntry>(
-                people.Candidates(Tables.Payments, filter.Query(), clues),
+                filter.Query(), people.Candidates(Tables.Payments, filter.Query(), clues),
                 some => people.WithOwners(some)
                     .Where(one => search.Fits(one.Borrower, [one.Row.Amount], one.Row.Sought, one.Row.Key.Value)));
             return (listed.Among(found), found.Rows().Select(PaymentSum.Of));

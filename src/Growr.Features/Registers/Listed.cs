@@ -46,12 +46,21 @@ internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table
     /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
     public Page<T> Of(IEnumerable<(T Row, PersonEntry? Person)> found) => PageOf(Rest(found));
 
-    /// <summary>Tests only as many candidates as the page needs, unless their names give the order.</summary>
+    /// <summary>Reads only as many candidates as the page needs, unless their names give the order.</summary>
     /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
-    public Page<T> Among(Matches<T> matches) => IsByName
-        ? Of(matches.Among(matches.Candidates))
-        : PageOf(Rest(matches.Candidates.Select(row => (row, (PersonEntry?)null))).Select(one => one.Row)
-            .Chunk(Size + 1).SelectMany(matches.Among).Select(one => Placed(one.Row, one.Borrower)));
+    public Page<T> Among(Matches<T> matches)
+    {
+        if (IsByName)
+            return Of(matches.Among(matches.Candidates));
+        for (var limit = Size + 1; ; limit *= 8)
+        {
+            var read = matches.CandidatesOf(query with { After = After(), Limit = limit });
+            var first = Rest(read.Select(row => (row, (PersonEntry?)null))).Take(limit).Select(one => one.Row).ToList();
+            var found = matches.Among(first);
+            if (found.Count > Size || first.Count < limit)
+                return PageOf(found.Select(one => Placed(one.Row, one.Borrower)));
+        }
+    }
 
     /// <summary>The rows behind the cursor, in order.</summary>
     private IEnumerable<(string Place, T Row)> Rest(IEnumerable<(T Row, PersonEntry? Person)> found)

@@ -1,10 +1,12 @@
 namespace Growr.Features.Registers;
 
 /// <summary>What a search finds. A row's borrower is decrypted once, and only if somebody needs that row.</summary>
-/// <param name="candidates">All rows that fit, among some that do not.</param>
-/// <param name="fitting">Keeps those that fit, each with its borrower.</param>
+/// <param name="query">The conditions of its list, in no order.</param>
+/// <param name="read">As from <see cref="RowSearch.Candidates"/>.</param>
+/// <param name="fitting">Keeps the candidates that fit, each with its borrower.</param>
 internal sealed class Matches<T>(
-    List<T> candidates, Func<List<T>, IEnumerable<(T Row, PersonEntry? Borrower)>> fitting) where T : class, IListRow
+    RowQuery query, Func<RowQuery, List<T>> read, Func<List<T>, IEnumerable<(T Row, PersonEntry? Borrower)>> fitting)
+    where T : class, IListRow
 {
     private const int Few = 16;
 
@@ -12,14 +14,18 @@ internal sealed class Matches<T>(
     private readonly HashSet<string> _tested = [];
     private readonly Dictionary<string, (T Row, PersonEntry? Borrower)> _found = [];
 
-    public List<T> Candidates => candidates;
+    /// <summary>All rows that fit, among some that do not.</summary>
+    public List<T> Candidates => field ??= read(query);
 
-    public bool IsEmpty => !candidates.Chunk(Few).SelectMany(Among).Any();
+    public bool IsEmpty => Among([.. read(query with { Limit = Few }).Take(Few)]) is [] && Among(Candidates) is [];
+
+    /// <summary>At least the candidates up to the limit of an ordered query.</summary>
+    public List<T> CandidatesOf(RowQuery part) => read(part);
 
     /// <summary>Tests nothing until it is enumerated.</summary>
     public IEnumerable<T> Rows()
     {
-        foreach (var (row, _) in Among(candidates))
+        foreach (var (row, _) in Among(Candidates))
             yield return row;
     }
 

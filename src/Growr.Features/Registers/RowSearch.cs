@@ -3,15 +3,17 @@ namespace Growr.Features.Registers;
 /// <summary>Searches loans, payments and applications. The work grows with what the rarest word fits.</summary>
 internal static class RowSearch
 {
-    /// <summary>The rows of a query that fit all clues, among some that do not.</summary>
-    public static List<T> Candidates<T>(
+    /// <summary>Finds the rows of a query that fit all clues, among some that do not.</summary>
+    /// <returns>Reads them. Given the query with an order and a limit, it may leave out those beyond it.</returns>
+    public static Func<RowQuery, List<T>> Candidates<T>(
         this IndexedPeople people, ListTable<T> table, RowQuery query, IReadOnlyList<Clue> clues) where T : OwnedRow
     {
         if (clues.Count == 0)
-            return people.Lists.Rows(table, query);
+            return part => people.Lists.Rows(table, part);
         var currencies = people.Lists.Read(table.Sums.Projects).Select(one => one.Currency).Distinct().ToList();
         var (owners, rows) = people.Candidates(clues, Direct);
-        return [.. rows.UnionBy(people.RowsOf(table, query, owners.Select(one => new ActorId(one.Id))), row => row.Id)];
+        var ids = owners.ConvertAll(one => new ActorId(one.Id));
+        return part => [.. rows.UnionBy(people.RowsOf(table, part, ids), row => row.Id)];
 
         List<T> Direct(Clue clue, int limit)
         {

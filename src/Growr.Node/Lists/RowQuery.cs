@@ -77,7 +77,7 @@ public sealed record RowQuery
     {
         var narrow = Conditions.SelectMany(one =>
             indexes.Where(index => index.Columns[0] == one.Column && index.Without != $"{one.Value}")).ToList();
-        if (narrow.Count > 0 && (Order is null || Count <= SortedMax))
+        if (narrow.Count > 0 && (Order is null || Count <= SortedMax || Conditions[0].Sign == "IN"))
             return narrow[0];
         return narrow.Find(index => index.Columns is [var first, var second, ..] && second == Order
                 && index.Columns[^1] == "id" && Conditions.Exists(one => (one.Column, one.Sign) == (first, "=")))

@@ -153,6 +153,8 @@ public sealed class ListTablesTests : IDisposable
         Assert.EndsWith("AND unconfirmed=?)", PlanOf(Tables.Payments, waiting), StringComparison.Ordinal);
         Assert.All(["id", "owner", "subject", "sought_key", "amount", "outstanding"], column => Assert.Contains(
             $"AND {column}=?)", PlanOf(Tables.Loans, new RowQuery().Among(column, ["x"])), StringComparison.Ordinal));
+        var ofOwners = new LoanFilter().Query(LoanOrder.Key).Among("owner", ["x"]);
+        Assert.Contains("AND owner=?)", PlanOf(Tables.Loans, ofOwners), StringComparison.Ordinal);
 
         string Newest(LoanFilter filter) => PlanOf(Tables.Loans, filter.Query(LoanOrder.AppliedOn));
     }

@@ -27,10 +27,10 @@ public sealed class MatchesTests
     {
         Assert.False(EvenOnes().IsEmpty);
         Assert.InRange(_tested.Count, 1, 20);
-        Assert.True(new Matches<Row>(_candidates, _ => []).IsEmpty);
+        Assert.True(new Matches<Row>(new(), _ => _candidates, _ => []).IsEmpty);
     }
 
-    private Matches<Row> EvenOnes() => new(_candidates, some =>
+    private Matches<Row> EvenOnes() => new(new(), part => [.. _candidates.Take(part.Limit)], some =>
     {
         _tested.AddRange(some);
         return some.Where(row => row.Number % 2 == 0).Select(row => (row, (PersonEntry?)null));
