@@ -54,8 +54,14 @@ public static class BooksReplies
 
     public sealed record Kept;
 
-    /// <param name="Fold">It goes on following the journal; null while that is read from its start.</param>
-    public sealed record States(JournalFold? Fold);
+    /// <summary>An actor remembers who asked it last, with the answer. That must not keep the states awake.</summary>
+    public sealed class States(JournalFold? fold)
+    {
+        private readonly WeakReference _fold = new(fold);
+
+        /// <summary>It goes on following the journal. Null while that is read from its start, or asleep.</summary>
+        public JournalFold? Fold => (JournalFold?)_fold.Target;
+    }
 
     /// <summary>
     /// The journal or the feeds fail at the moment, and nobody should wait. What was promised will be kept.

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Growr.Actors.Books;
 
@@ -17,7 +18,7 @@ public sealed class StateReadersTests
         Assert.Empty(asker.Heard);
         _readers.BeginRead();
         _readers.EndRead(_fold, hasMore: false);
-        Assert.Equal([new BooksReplies.States(_fold)], asker.Heard);
+        Assert.Same(_fold, Assert.IsType<BooksReplies.States>(Assert.Single(asker.Heard)).Fold);
     }
 
     [Fact]
@@ -26,11 +27,22 @@ public sealed class StateReadersTests
         var (list, report) = (Asker(waitsForBacklog: false), Asker(waitsForBacklog: true));
         _readers.BeginRead();
         _readers.EndRead(_fold, hasMore: true);
-        Assert.Equal([new BooksReplies.States(null)], list.Heard);
+        Assert.Null(Assert.IsType<BooksReplies.States>(Assert.Single(list.Heard)).Fold);
         Assert.Empty(report.Heard);
         _readers.Fail();
         Assert.Equal([new BooksReplies.Failing()], report.Heard);
     }
+
+    [Fact]
+    public void An_answer_does_not_keep_the_states_of_sleeping_books()
+    {
+        var answer = AnswerWithNewFold();
+        GC.Collect();
+        Assert.Null(answer.Fold);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static BooksReplies.States AnswerWithNewFold() => new(AllBooks.Fold());
 
     private Listener Asker(bool waitsForBacklog)
     {
