@@ -26,15 +26,14 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     public required Func<TenantId, int> FirstKeyOf { get; init; }
 
     /// <summary>The key an organization verifies and signs papers with, which is its name.</summary>
-    public ISigner KeyOf(TenantId tenant) =>
-        new Ed25519Signer(keys.Writer($"did/{tenant}").KeyPair, _names.GetValueOrDefault(tenant)?.KeyId);
+    public ISigner KeyOf(TenantId tenant) => SignerOf($"did/{tenant}", _names.GetValueOrDefault(tenant)?.KeyId);
 
     /// <summary>What an organization issued with at a time, as the name it has now.</summary>
     public ISigner IssuerOf(TenantId tenant, DateTimeOffset at)
     {
         if (WebNameOf(tenant) is not { } did) return KeyOf(tenant);
         var number = Math.Max(RetiredAt(tenant).Count(end => end <= at), FirstKeyOf(tenant));
-        return new Ed25519Signer(keys.Writer(KeyName(tenant, number)).KeyPair, MethodId(did, number));
+        return SignerOf(KeyName(tenant, number), MethodId(did, number));
     }
 
     /// <summary>The organization's did:web; null where nobody else reaches the node.</summary>
@@ -99,8 +98,14 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl, Func<Ten
     public ImmutableArray<string> KeysOf(TenantId tenant) =>
     [
         KeyOf(tenant).Did(),
-        .. KeyNumbersOf(tenant).Select(number => new Ed25519Signer(keys.Writer(KeyName(tenant, number)).KeyPair).Did()),
+        .. KeyNumbersOf(tenant).Select(number => SignerOf(KeyName(tenant, number), keyId: null).Did()),
     ];
+
+    private Ed25519Signer SignerOf(string name, string? keyId)
+    {
+        var writer = keys.Writer(name);
+        return new(writer.Manifest.Signers[0].PublicKey, () => writer.KeyPair, keyId);
+    }
 
     /// <summary>The key that signs the node's manifest. Other nodes know it by the did:key of this.</summary>
     public static ISigner KeyOfNode(KeyStore keys) => new Ed25519Signer(keys.Writer("node-did").KeyPair);
