@@ -18,10 +18,13 @@ internal sealed class SizeJob(GrowrNode node, AccountsStore store, UsageMeter me
 
     public override TimeSpan AfterFault => FindEvery;
 
-    // A node that has just started has more urgent work.
-    public override Task<IEnumerable<TenantId>> FindAsync() => Found(clock.GetElapsedTime(_started) < FindEvery
-        ? []
-        : node.OrganizationsHere.Select(organization => organization.Id).Where(IsDue));
+    public override Task<IEnumerable<TenantId>> FindAsync() =>
+        Found(IsTooEarly ? [] : node.OrganizationsHere.Select(organization => organization.Id).Where(IsDue));
+
+    // A node that has just started has more urgent work. But a large one is asked only when it has opened all books,
+    // and would have to wake them again.
+    private bool IsTooEarly =>
+        clock.GetElapsedTime(_started) < FindEvery && node.Organizations.Count <= node.Settings.OpenedAtStartMax;
 
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
