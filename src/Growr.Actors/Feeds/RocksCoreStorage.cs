@@ -168,6 +168,9 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
         }
     }
 
+    /// <inheritdoc cref="RocksDatabase.DropCache"/>
+    public void DropCache() => _database.DropCache();
+
     public void Dispose() => _database.Dispose();
 
     private void WritePledge(CoreKey key, uint number, RocksDatabase target)

@@ -13,13 +13,14 @@ internal sealed class RocksDatabase : IDisposable
 {
     private readonly ReaderWriterLockSlim _handle = new();
     private readonly WriteOptions _synced = new WriteOptions().SetSync(true);
+    private readonly Cache _cache = Cache.CreateLru(CacheBytes);
     private RocksDb? _database;
     private bool _isDisposed;
     private volatile bool _isRefusing;
     private volatile bool _isMerging = true;
     private int _generation;
 
-    private RocksDatabase(string folder, RocksDb database) => (Folder, _database) = (folder, database);
+    private RocksDatabase(string folder, Func<Cache, RocksDb> open) => (Folder, _database) = (folder, open(_cache));
 
     public string Folder { get; }
 
@@ -33,7 +34,7 @@ internal sealed class RocksDatabase : IDisposable
     {
         folder = Path.GetFullPath(folder);
         CreateFolder(folder);
-        return new RocksDatabase(folder, OpenNative(folder));
+        return new RocksDatabase(folder, cache => OpenNative(folder, cache));
     }
 
     /// <summary>Makes a database for a few rows. It reserves no space ahead, which could fill a tight disk.</summary>
@@ -41,9 +42,12 @@ internal sealed class RocksDatabase : IDisposable
     public static RocksDatabase CreateSmall(string folder)
     {
         CreateFolder(folder);
-        var options = Options(Recovery.TolerateCorruptedTailRecords, merges: true);
-        RocksDbSharp.Native.Instance.rocksdb_options_set_allow_fallocate(options.Handle, 0);
-        return new RocksDatabase(folder, Opened(folder, () => RocksDb.Open(options, folder)));
+        return new RocksDatabase(folder, cache =>
+        {
+            var options = Options(Recovery.TolerateCorruptedTailRecords, cache, merges: true);
+            RocksDbSharp.Native.Instance.rocksdb_options_set_allow_fallocate(options.Handle, 0);
+            return Opened(folder, () => RocksDb.Open(options, folder));
+        });
     }
 
     /// <summary>
@@ -59,7 +63,7 @@ internal sealed class RocksDatabase : IDisposable
         for (var tries = 1; ; tries++)
         {
             // The writer may merge tables, and delete the old ones, just while they are looked up.
-            try { return new RocksDatabase(folder, Opened(folder, Beside)); }
+            try { return new RocksDatabase(folder, _ => Opened(folder, Beside)); }
             catch (IOException) when (tries < TriesMax) { }
         }
 
@@ -147,7 +151,7 @@ internal sealed class RocksDatabase : IDisposable
             if (_database is not null) ProbeDisk(bytes + MemoryTableBytes(_database));
             _database?.Dispose();
             _database = null;
-            _database = OpenNative(Folder, _isMerging);
+            _database = OpenNative(Folder, _cache, _isMerging);
             _generation++;
             _isRefusing = false;
         }
@@ -182,6 +186,14 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>Whether the disk has refused the last write.</summary>
     public bool IsRefusing => _isRefusing;
 
+    /// <summary>Frees what it has kept of the tables.</summary>
+    public void DropCache()
+    {
+        RocksDbSharp.Native.Instance.rocksdb_cache_set_capacity(_cache.Handle, 0);
+        RocksDbSharp.Native.Instance.rocksdb_cache_set_capacity(_cache.Handle, (nuint)CacheBytes);
+        GC.KeepAlive(_cache);
+    }
+
     /// <summary>Rewrites the files that hold a range of keys, so that deleted rows are gone from them.</summary>
     public void Purge(byte[] start, byte[] end)
     {
@@ -198,6 +210,7 @@ internal sealed class RocksDatabase : IDisposable
             _isDisposed = true;
             _database?.Dispose();
             _database = null;
+            DropCache();
         }
         finally { _handle.ExitWriteLock(); }
     }
@@ -256,8 +269,8 @@ internal sealed class RocksDatabase : IDisposable
         }
     }
 
-    private static RocksDb OpenNative(string folder, bool merges = true) =>
-        Opened(folder, () => OpenOrDropTornCommit(folder, merges));
+    private static RocksDb OpenNative(string folder, Cache cache, bool merges = true) =>
+        Opened(folder, () => OpenOrDropTornCommit(folder, cache, merges));
 
     private static RocksDb Opened(string folder, Func<RocksDb> open)
     {
@@ -276,19 +289,20 @@ internal sealed class RocksDatabase : IDisposable
     }
 
     // A last commit that is merely too short is dropped by RocksDB itself; one with holes makes it refuse the whole folder.
-    private static RocksDb OpenOrDropTornCommit(string folder, bool merges)
+    private static RocksDb OpenOrDropTornCommit(string folder, Cache cache, bool merges)
     {
-        try { return RocksDb.Open(Options(Recovery.TolerateCorruptedTailRecords, merges), folder); }
+        try { return RocksDb.Open(Options(Recovery.TolerateCorruptedTailRecords, cache, merges), folder); }
         catch (RocksDbException cause) when (IsCorruption(cause) && RocksLog.IsTornAtEnd(folder))
         {
-            return RocksDb.Open(Options(Recovery.PointInTime, merges), folder);
+            return RocksDb.Open(Options(Recovery.PointInTime, cache, merges), folder);
         }
     }
 
     // With the first key of each page in the index, a list of one core's rows reads no page of another, which may be damaged.
     // With the filter, a key that a table lacks costs no read: a block is looked for under two keys, in each level.
-    private static DbOptions Options(Recovery recovery, bool merges) => new DbOptions()
+    private static DbOptions Options(Recovery recovery, Cache cache, bool merges) => new DbOptions()
         .SetBlockBasedTableFactory(new BlockBasedTableOptions().SetIndexType(BinarySearchWithFirstKey)
+            .SetBlockCache(cache)
             .SetFilterPolicy(BloomFilterPolicy.Create(bits_per_key: 10, use_block_based_builder: false)))
         .SetDisableAutoCompactions(merges ? 0 : 1)
         .SetCreateIfMissing()
@@ -317,6 +331,7 @@ internal sealed class RocksDatabase : IDisposable
     private const string Mend = "Free space on that disk or repair it, then try again.";
     private const BlockBasedTableIndexType BinarySearchWithFirstKey = (BlockBasedTableIndexType)3;
     private const ulong WriteBufferBytes = 16 << 20;
+    private const ulong CacheBytes = 32 << 20;
     private const long ReserveBytes = 1 << 20;
     private const long CopyBytes = 1 << 20;
     private const int TriesMax = 5;

@@ -10,6 +10,7 @@ internal sealed class CoreFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Made(StoreOf).Preparing(on => on.Get<AccountsStore>().MigrateAsync())
+        .Made(on => new SpareCache(on.Get<AccountsStore>().DropCache))
         .Service<Gate>().Service<RepeatGuard>().Service<CommandReceipts>()
         .Made(on => new SignInLimit(on.Get<RequestRates>().OfAddress))
         .Made(_ => new FileTurns(readWithin: TimeSpan.FromSeconds(60)))

@@ -254,14 +254,12 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>Opens the organizations that live here and that no client has asked for, one at a time.</summary>
     private async Task OpenWaitingAsync()
     {
-        var opened = 0;
         foreach (var tenant in _node.Organizations.Select(one => one.Id).Where(one => !IsHome(one) && _node.Has(one)))
             try
             {
                 if (!Lease.IsValid || !_here.TryGetValue(EntityExtractor.ShardOf(tenant), out var home))
                     continue;
                 await home.OpenAsync(tenant);
-                opened++;
                 if (_node.Has(tenant))
                     await _node.BooksOf(tenant).CaughtUpIfHereAsync();
             }
@@ -269,8 +267,6 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             {
                 _node.Settings.Log.LogWarning(late, "{Tenant} is not open yet, and is tried again", tenant);
             }
-        if (opened >= OpenedBeforeCollecting)
-            SpareMemory.GiveBack();
     }
 
     /// <summary>A take-over brings many organizations, and those of one second share one search of each job.</summary>
@@ -331,6 +327,5 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             await work().WaitAsync(stop);
     }
 
-    private const int OpenedBeforeCollecting = 100;
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }

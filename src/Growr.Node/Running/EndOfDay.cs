@@ -67,7 +67,6 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
             _closed = on;
         }
         await books.ShowAsync(calendar, version);
-        if (open.Count >= WokenBeforeCollecting) SpareMemory.GiveBack();
     }
 
     /// <summary>Asks again who is late.</summary>
@@ -199,6 +198,5 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
 
     // Lists wait for the books, and people use them meanwhile.
     private const int AheadOfBooksMax = 500;
-    private const int WokenBeforeCollecting = 2_000;
     private static readonly TimeSpan BacklogMin = TimeSpan.FromSeconds(20);
 }

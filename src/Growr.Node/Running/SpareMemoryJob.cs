@@ -1,34 +1,36 @@
-using Growr.Actors.Common;
 using Growr.Node.Jobs;
 
 namespace Growr.Node.Running;
 
-/// <summary>Gives memory back to the system once many entities have fallen asleep, as after a start.</summary>
-/// <param name="awake">How many entities are in memory.</param>
-/// <param name="giveBack">It pauses the process for a moment.</param>
-internal sealed class SpareMemoryJob(Func<int> awake, Action giveBack) : Job<WholeNode>("spare-memory")
+/// <summary>Gives memory back to the system once a busy time, such as a start, is over.</summary>
+/// <param name="memory">Of the process.</param>
+/// <param name="untilAsleep">How long it takes until idle entities and books have left it.</param>
+internal sealed class SpareMemoryJob(ISpareMemory memory, TimeSpan untilAsleep) : Job<WholeNode>("spare-memory")
 {
-    private const int AwakeMin = 200;
-    private int _peak;
+    // Between two looks. An idle node with a thousand organizations allocates a tenth of it.
+    private const long BusyBytes = 40 << 20;
+
+    private long _allocated;
+    private TimeSpan? _sinceBusy;
 
     public override bool RunsInDoubt => true;
 
     public override TimeSpan FindEvery => TimeSpan.FromSeconds(15);
 
-    public static IAsyncDisposable Start(GrowrNode node)
-    {
-        var entities = AwakeEntities.In(node.Actors);
-        return node.Get<Scheduler>().Start(new SpareMemoryJob(() => entities.Count, SpareMemory.GiveBack));
-    }
+    public static IAsyncDisposable Start(GrowrNode node) =>
+        node.Get<Scheduler>().Start(new SpareMemoryJob(new SpareMemory(node), 2 * node.Settings.SleepAfter));
 
     public override Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
-        var count = awake();
-        _peak = Math.Max(_peak, count);
-        if (_peak >= AwakeMin && count <= _peak / 10)
+        var before = _allocated;
+        _allocated = memory.AllocatedBytes;
+        var isBusy = _allocated - before >= BusyBytes;
+        _sinceBusy = isBusy ? TimeSpan.Zero : _sinceBusy + FindEvery;
+        if (!isBusy) memory.Tidy();
+        if (_sinceBusy > untilAsleep)
         {
-            _peak = count;
-            giveBack();
+            _sinceBusy = null;
+            memory.GiveBack();
         }
         return Task.FromResult(Next.Done);
     }

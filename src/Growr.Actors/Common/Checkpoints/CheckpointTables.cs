@@ -68,6 +68,9 @@ public sealed class CheckpointTables(Database journal) : IDisposable
             : "SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema() AND tablename LIKE @p1",
         row => row.GetString(0), $"{Prefix}%");
 
+    /// <inheritdoc cref="Database.DropCache"/>
+    public void DropCache() => _tables.DropCache();
+
     public void Dispose() => _tables.Close();
 
     private static readonly DatabaseOptions OfFile = new()

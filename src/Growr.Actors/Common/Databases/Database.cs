@@ -124,6 +124,9 @@ public abstract class Database(DatabaseOptions options) : IDisposable
             }
     }
 
+    /// <summary>Closes the idle connections of its own pool, which frees their caches.</summary>
+    public void DropCache() => Pool.Clear();
+
     /// <summary>Closes the idle connections. Work that is under way can finish.</summary>
     public virtual void Dispose() => Pool.Dispose();
 

@@ -151,6 +151,9 @@ internal sealed class AccountsStore : IDisposable
         return Task.FromResult(true);
     });
 
+    /// <inheritdoc cref="Database.DropCache"/>
+    public void DropCache() => _database.DropCache();
+
     /// <summary>Returns when all work has ended that runs now. Not to be awaited by such work.</summary>
     public Task SettleAsync() => Task.WhenAll(_running.Keys.Select(ended => ended.Task));
 

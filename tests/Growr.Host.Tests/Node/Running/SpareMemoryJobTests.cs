@@ -5,20 +5,34 @@ namespace Growr.Host.Tests.Node.Running;
 
 public sealed class SpareMemoryJobTests
 {
+    /// <param name="megabytes">Allocated between two looks, which are 15 s apart.</param>
+    /// <param name="expected">A t for each tidying, and G for giving back.</param>
     [Theory]
-    [InlineData(new[] { 1_000, 600, 50, 0, 0 }, 1)]
-    [InlineData(new[] { 1_000, 0, 1_000, 0 }, 2)]
-    [InlineData(new[] { 1_000, 300, 1_000, 300 }, 0)]
-    [InlineData(new[] { 100, 0 }, 0)]
-    public async Task Memory_is_given_back_once_after_most_of_many_entities_have_left(int[] counts, int expected)
+    [InlineData(new[] { 500, 4, 4, 4, 4, 4, 4 }, "tttGttt")]
+    [InlineData(new[] { 500, 4, 4, 500, 4, 4, 4 }, "tttttG")]
+    [InlineData(new[] { 4, 4, 4, 4, 4 }, "ttttt")]
+    public async Task Memory_is_given_back_once_when_all_have_slept_after_a_busy_time(int[] megabytes, string expected)
     {
-        var awake = new Queue<int>(counts);
-        var given = 0;
-        var job = new SpareMemoryJob(awake.Dequeue, () => given++);
+        var memory = new Memory();
+        var job = new SpareMemoryJob(memory, untilAsleep: TimeSpan.FromSeconds(30));
 
-        while (awake.Count > 0)
+        foreach (var more in megabytes)
+        {
+            memory.AllocatedBytes += more << 20;
             await job.RunAsync(new WholeNode(), TestContext.Current.CancellationToken);
+        }
 
-        Assert.Equal(expected, given);
+        Assert.Equal(expected, memory.Calls);
+    }
+
+    private sealed class Memory : ISpareMemory
+    {
+        public string Calls { get; private set; } = "";
+
+        public long AllocatedBytes { get; set; }
+
+        public void Tidy() => Calls += "t";
+
+        public void GiveBack() => Calls += "G";
     }
 }
