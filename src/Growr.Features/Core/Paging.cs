@@ -68,7 +68,9 @@ internal static class Paging
         this IPaging paging, IEnumerable<string> keys, string prefix, Func<string[], Task<IEnumerable<T>>> find,
         Func<T, string> key) where T : class
     {
-        var (size, after, found) = (paging.Size(), paging.KeyAfter(prefix), new List<T>());
+        var size = paging.Size();
+        var after = paging.KeyAfter(prefix);
+        var found = new List<T>();
         var rest = keys.Where(one => string.CompareOrdinal(one, after) > 0).Order(StringComparer.Ordinal);
         foreach (var some in rest.Chunk(size + 1).TakeWhile(_ => found.Count <= size))
             found.AddRange(await find(some));

@@ -14,7 +14,8 @@ internal sealed record ListFundedLoans(ProjectKey ProjectKey, bool NewestFirst =
 
     protected override async Task<Page<FundedLoan>> RunAsync(Call call)
     {
-        var (prefix, size) = (PrefixOf(NewestFirst), this.Size());
+        var prefix = PrefixOf(NewestFirst);
+        var size = this.Size();
         var loans = new List<(string Place, FundedLoan Shown)>();
         if (await LenderAsync(call) is { } tenant)
         {

@@ -47,7 +47,9 @@ internal sealed class GuarantorList(ListedLoans loans) : SecurityList(loans)
     /// <summary>What the row can mean by its guarantor. A plain "Guarantor" can have either kind of number.</summary>
     public static Mention[] MentionsIn(ListRow row)
     {
-        var (number, phone, name) = (Given("guarantorNumber"), Given("guarantorPhone"), Given("guarantor"));
+        var number = Given("guarantorNumber");
+        var phone = Given("guarantorPhone");
+        var name = Given("guarantor");
         return number is not "" || phone is not "" || !name.Any(char.IsDigit)
             ? [new(number, MemberList.Plain(phone), name)]
             : [new(name, "", ""), new("", name, "")];

@@ -9,8 +9,6 @@ namespace Growr.Features.Network;
 /// <summary>The organizations of other nodes. One that was seen is not forgotten, nor is its conflict.</summary>
 internal sealed class KnownOrganizations(AccountsStore store, TimeProvider clock)
 {
-    private const int DidsAtOnce = 16;
-
     /// <summary>An organization of a watched node.</summary>
     public async Task<KnownOrganization?> FindAsync(string did) =>
         await FindAnyAsync(did) is { Node.IsWatched: true } found ? found : null;
@@ -20,18 +18,8 @@ internal sealed class KnownOrganizations(AccountsStore store, TimeProvider clock
         (await WhereAsync(row => row.Did == did, _ => true)).SingleOrDefault();
 
     /// <summary>Which of some DIDs <see cref="FindAnyAsync"/> can find. Every application asks this.</summary>
-    public async Task<HashSet<string>> KnownAmongAsync(IEnumerable<string> dids)
-    {
-        var known = new HashSet<string>();
-        foreach (var some in dids.Chunk(DidsAtOnce))
-        {
-            var places = string.Join(", ", some.Select((_, index) => $"@p{index + 1}"));
-            known.UnionWith(await store.ReadAsync(
-                new($"""SELECT "Did" FROM network_organizations WHERE "Did" IN ({places})""", [.. some]),
-                row => row.GetString(0)));
-        }
-        return known;
-    }
+    public Task<HashSet<string>> KnownAmongAsync(IEnumerable<string> dids) =>
+        store.AmongAsync("SELECT \"Did\" FROM network_organizations WHERE \"Did\"", dids);
 
     /// <summary>Those of one node, whether it is watched or not.</summary>
     public Task<List<KnownOrganization>> OfNodeAsync(string nodeDid) =>

@@ -13,7 +13,8 @@ internal sealed record ListGroups(string? Id = null, DateOnly? DueOn = null, int
 {
     protected override async Task<Page<GroupView>> RunAsync(Call call)
     {
-        var (groups, branch) = (call.Get<Groups>(), call.ReadBranch(Branch));
+        var groups = call.Get<Groups>();
+        var branch = call.ReadBranch(Branch);
         var rows = (await groups.RowsAsync(call.OwnTenant, Id, call.OwnAgent())).ToDictionary(row => row.Id);
         if (DueOn is not null)
             await call.Node.ListsAsync(call.Tenant);

@@ -28,6 +28,9 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
 
     public Office Office => office;
 
+    /// <summary>The last release does not ask whether an unusual amount is meant.</summary>
+    public bool IsReleased { get; init; }
+
     public TimeSpan Processor => node.Processor;
 
     public int CompiledMethods => node.CompiledMethods;
@@ -68,7 +71,8 @@ internal sealed class GrowrLender(NodeProcess node, Office office, CancellationT
     {
         var (member, id, amount) = (NextPayer(), Ids.NewRandom(), new { amount = "100", currency = "KES" });
         var agent = _lender.AgentOf(member);
-        var payment = await _agents[agent].AskAsync(RequestCode, new { id, loan = _lender.LoanOf(member), amount });
+        var request = IsReleased ? RequestCode.Replace(", isUnusual: true", "", StringComparison.Ordinal) : RequestCode;
+        var payment = await _agents[agent].AskAsync(request, new { id, loan = _lender.LoanOf(member), amount });
         var key = new PaymentKey(payment.GetProperty("key").GetString()!);
         var command = new CommandId($"api:{Hash($"{_lender.UserOf(agent)}\0{id}")[..40]}");
         var code = new OneTimeCodes(this, "payment-code").Make(PaymentGateway.IdOf(_lender.Tenant, key), command);

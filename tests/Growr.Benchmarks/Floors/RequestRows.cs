@@ -146,7 +146,10 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         bench.Site.CountsMethods = true;
         var node = await bench.Site.StartAsync(folder, ["--ask-loopback", .. more], program);
         var lenders = await Task.WhenAll(Fill.LendersIn(folder).Select(async lender =>
-            new GrowrLender(node, await Office.OpenAsync([node], lender, bench.Stop), bench.Stop)));
+            new GrowrLender(node, await Office.OpenAsync([node], lender, bench.Stop), bench.Stop)
+            {
+                IsReleased = program != bench.Ours,
+            }));
         return new(name, lenders[0], lenders[1]);
     }
 

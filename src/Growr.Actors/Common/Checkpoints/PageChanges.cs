@@ -54,9 +54,9 @@ internal sealed class PageChanges(long firstNumber, Func<PageLink, ItemPage> rea
 
     private PageLink Add(ItemPage page)
     {
-        var (number, bytes) = (NextNumber, page.Bytes);
-        Added.Add((number, bytes));
-        return new PageLink(number, PageLink.HashOf(bytes));
+        var number = NextNumber;
+        Added.Add((number, page.Bytes));
+        return new PageLink(number, PageLink.HashOf(page.Bytes));
     }
 
     private ItemPage Take(PageLink link)

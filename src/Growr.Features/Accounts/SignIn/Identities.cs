@@ -41,16 +41,8 @@ internal sealed class Identities(AccountsStore store, AccountKeys keys)
     /// <summary>Everybody else with one of these identities.</summary>
     public async Task<HashSet<ActorId>> OthersAsync(ActorId user, IReadOnlyList<string> hashes)
     {
-        var others = new HashSet<ActorId>();
-        foreach (var some in hashes.Chunk(HashesAtOnce))
-        {
-            var places = string.Join(", ", some.Select((_, index) => $"@p{index + 1}"));
-            others.UnionWith(await store.ReadAsync(
-                new($"""SELECT "UserId" FROM identities WHERE "Hash" IN ({places})""", [.. some]),
-                row => new ActorId(row.GetString(0))));
-        }
-        others.Remove(user);
-        return others;
+        var holders = await store.AmongAsync("SELECT \"UserId\" FROM identities WHERE \"Hash\"", hashes);
+        return [.. holders.Select(id => new ActorId(id)).Where(holder => holder != user)];
     }
 
     /// <summary>Those who have applied or borrowed, and of whom no name is noted.</summary>

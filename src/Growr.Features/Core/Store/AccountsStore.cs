@@ -99,6 +99,19 @@ internal sealed class AccountsStore : IDisposable
     public Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read) =>
         RunAsync(_ => _database.ReadAsync(query, read));
 
+    /// <summary>The same for a query that ends with a column, in which some values are looked for.</summary>
+    /// <inheritdoc cref="ReadAsync"/>
+    public async Task<HashSet<string>> AmongAsync(string query, IEnumerable<string> values)
+    {
+        var found = new HashSet<string>();
+        foreach (var some in values.Chunk(ValuesAtOnce))
+        {
+            var places = string.Join(", ", some.Select((_, index) => $"@p{index + 1}"));
+            found.UnionWith(await ReadAsync(new($"{query} IN ({places})", [.. some]), row => row.GetString(0)));
+        }
+        return found;
+    }
+
     /// <summary>Reads on the caller's thread, for what is read once and then kept in memory.</summary>
     public T Read<T>(Func<DbConnection, T> read) => _database.Use(read);
 
@@ -244,6 +257,9 @@ internal sealed class AccountsStore : IDisposable
 
     // Each try loses to somebody who succeeded, and who has lost waits for a turn, so a few are enough.
     private const int TriesMax = 8;
+
+    // Each number of values is a statement that stays prepared.
+    private const int ValuesAtOnce = 16;
 
     private static readonly TimeSpan EndWithin = TimeSpan.FromSeconds(10);
 
