@@ -18,13 +18,13 @@ public sealed class TestPlanTests
     [InlineData("Growr.Host.Tests.Rails.Bitcoin.FeeTests.Any", "turn1")]
     [InlineData("Growr.Interop.Tests.Gateway.ReleasedSchemaTests.Any", "always")]
     [InlineData("Growr.Interop.Tests.Bee.BeeTests.Any", "turn2")]
-    [InlineData("Growr.Host.Tests.Clients.NewTests.Any", "turn3")]
+    [InlineData("Growr.Host.Tests.Clients.NewTests.Any", "turn6")]
     public void A_test_belongs_to_the_first_suite_that_names_it_or_else_to_the_last_turn(string test, string suite) =>
         Assert.Equal(suite, Plan.SuiteOf(test, Trait("Other", "any"), hasChanged: false));
 
     [Theory]
-    [InlineData("Slow", "true", false, "turn3")]
-    [InlineData("Needs", "Root", false, "turn3")]
+    [InlineData("Slow", "true", false, "turn6")]
+    [InlineData("Needs", "Root", false, "turn6")]
     [InlineData("Needs", "Deep", false, "deep")]
     [InlineData("Other", "any", true, "quick")]
     [InlineData("Slow", "true", true, "always")]
