@@ -34,7 +34,7 @@ public sealed class TestPlanTests
         Assert.Equal(suite, Plan.SuiteOf("Growr.Host.Tests.Cli.UsageTests.Any", Trait(trait, value), hasChanged));
 
     [Theory]
-    [InlineData("[turn4]")]
+    [InlineData("[turn7]")]
     [InlineData("Host.Cli")]
     public void A_line_outside_the_known_suites_is_refused(string line) =>
         Assert.Contains(line, Assert.Throws<FormatException>(() => new TestPlan([line])).Message);
