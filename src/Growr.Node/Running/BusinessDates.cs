@@ -10,6 +10,7 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
 {
     private readonly ConcurrentDictionary<TenantId, TaskCompletionSource> _behind = [];
     private readonly ConcurrentDictionary<TenantId, DateOnly> _reached = [];
+    private int _caughtUp;
 
     /// <summary>The business date by which something new is dated. Waits while days that passed before the node was there are closed.</summary>
     /// <exception cref="AskTimeoutException">They still are; ask again.</exception>
@@ -21,9 +22,9 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
             if (_behind.TryGetValue(tenant, out var closed))
             {
                 Hurry(tenant);
-                var first = await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock));
+                var isClosed = await IsClosedInTimeAsync(closed.Task);
                 Guard?.RequireRunning(tenant);
-                if (first != closed.Task)
+                if (!isClosed)
                     throw new AskTimeoutException("The days that passed meanwhile are being closed.");
             }
             if (await OfAsync(tenant) is var on && Closing?.NoticeMissedDays(tenant, on) != true)
@@ -31,6 +32,15 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         }
         // Only readers get here: the gate refuses changes, and jobs wait.
         return await OfAsync(tenant);
+    }
+
+    /// <summary>While other organizations are catching up, this one may only be waiting for its turn.</summary>
+    private async Task<bool> IsClosedInTimeAsync(Task closed)
+    {
+        var before = _caughtUp;
+        var endOfQueue = Task.Delay(QueueTime, clock);
+        return await Task.WhenAny(closed, Task.Delay(ClosingTime, clock)) == closed
+            || (_caughtUp != before && await Task.WhenAny(closed, endOfQueue) == closed);
     }
 
     internal OrganizationGuard? Guard { private get; init; }
@@ -84,7 +94,9 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
 
     internal void CaughtUp(TenantId tenant)
     {
-        if (_behind.TryRemove(tenant, out var closed)) closed.SetResult();
+        if (!_behind.TryRemove(tenant, out var closed)) return;
+        Interlocked.Increment(ref _caughtUp);
+        closed.SetResult();
     }
 
     /// <summary>What the calendar says where an organization is.</summary>
@@ -100,4 +112,7 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(at, TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone)).DateTime);
 
     private static readonly TimeSpan ClosingTime = TimeSpan.FromSeconds(10);
+
+    // Less than a request may take.
+    private static readonly TimeSpan QueueTime = TimeSpan.FromSeconds(25);
 }

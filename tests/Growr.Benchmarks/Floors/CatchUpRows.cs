@@ -44,8 +44,8 @@ internal static class CatchUpRows
         List<double> seconds = [.. waits.Select(one => one.Seconds)];
         Site.Note($"{waits.Length} organizations: the first was answered after {seconds.Min():0.0} s, the median after "
             + $"{Costs.Median(seconds):0.0} and the last after {seconds.Max():0.0}");
-        if (waits.Sum(one => one.Repeats) is > 0 and var repeats)
-            throw new InvalidOperationException($"{repeats} requests had to be sent again.");
+        if (waits.SelectMany(one => one.Repeats).ToList() is [var answer, ..] repeats)
+            throw new InvalidOperationException($"{repeats.Count} requests were sent again, the first after {answer}");
     }
 
     /// <summary>Elapsed seconds from the node's first answer until a repayment is confirmed.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
@@ -28,8 +29,8 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
     /// <summary>Whether a request is also repeated if its member is down, or ends before it answers.</summary>
     public bool RepeatsLostRequests { get; set; }
 
-    /// <summary>How many requests were sent again.</summary>
-    public int Repeats { get; private set; }
+    /// <summary>The answers after which a request was sent again.</summary>
+    public ConcurrentQueue<string> Repeats { get; } = [];
 
     public string AccessToken => _access!;
 
@@ -66,7 +67,7 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
             var isSignedOut = answer.StatusCode == HttpStatusCode.Unauthorized && _access is not null;
             if (Stopwatch.GetElapsedTime(began) > Patience || !(isSignedOut || MayRepeat(answer.StatusCode, text)))
                 throw new InvalidOperationException($"{query}: {answer.StatusCode} {text}");
-            Repeats++;
+            Repeats.Enqueue(text);
             if (isSignedOut)
                 await RenewAsync();
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
@@ -48,5 +49,32 @@ public sealed class BusinessDatesTests
         guard.Stop(tenant, "One of its events cannot be read.");
         dates.CaughtUp(tenant);
         Assert.Equal(Codes.OrgStopped, (await Assert.ThrowsAsync<RefusedError>(() => waiting)).Refusal.Code);
+    }
+
+    [Theory]
+    [InlineData(false, 10, typeof(AskTimeoutException))]
+    [InlineData(true, 24, typeof(RefusedError))]
+    [InlineData(true, 25, typeof(AskTimeoutException))]
+    public async Task A_request_waits_longer_for_the_date_while_neighbours_catch_up(
+        bool hasNeighbourCaughtUp, int seconds, Type end)
+    {
+        var tenant = new TenantId("ahero");
+        var neighbour = new TenantId("bondo");
+        var guard = new OrganizationGuard(id => DemoCommand.Cooperative(id, 0), NullLogger.Instance);
+        var clock = new FakeTimeProvider();
+        var dates = new BusinessDates(null!, clock) { Guard = guard };
+        dates.FallBehind(tenant);
+        dates.FallBehind(neighbour);
+        // Without the test's context, the request hears of each timer before the clock's call returns.
+        await Task.Run(async () =>
+        {
+            var waiting = dates.TodayAsync(tenant);
+            if (hasNeighbourCaughtUp) dates.CaughtUp(neighbour);
+            clock.Advance(TimeSpan.FromSeconds(seconds));
+            // Only a request that still waits is refused for this.
+            guard.Stop(tenant, "One of its events cannot be read.");
+            dates.CaughtUp(tenant);
+            await Assert.ThrowsAsync(end, () => waiting);
+        }, TestContext.Current.CancellationToken);
     }
 }
