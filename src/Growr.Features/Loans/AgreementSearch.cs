@@ -6,11 +6,14 @@ namespace Growr.Features.Loans;
 /// <summary>Finds a loan as older texts name it: by the first eight characters of its agreement's hash.</summary>
 internal static partial class AgreementSearch
 {
+    public static bool CanFind(string? typed) => Beginning().IsMatch(PrefixOf(typed));
+
     /// <summary>The rows of a query whose agreement has this beginning.</summary>
     public static async Task<List<LoanEntry>> FindAsync(Call call, ListReader lists, RowQuery query, string? typed)
     {
-        if (typed?.Trim().ToLowerInvariant() is not { } prefix || !Beginning().IsMatch(prefix))
+        if (!CanFind(typed))
             return [];
+        var prefix = PrefixOf(typed);
         // The title of a signed agreement has its loan's key, in every language.
         var keys =
             from hash in call.Node.Documents.HashesOf(call.Tenant, prefix)
@@ -34,6 +37,8 @@ internal static partial class AgreementSearch
                 return [row];
         return [];
     }
+
+    private static string PrefixOf(string? typed) => typed?.Trim().ToLowerInvariant() ?? "";
 
     [GeneratedRegex("^[0-9a-f]{8}$")]
     private static partial Regex Beginning();

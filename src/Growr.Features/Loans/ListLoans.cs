@@ -107,7 +107,7 @@ internal sealed record ListLoans(
         var imported = lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()]));
         var found = new Matches<LoanEntry>(
             query, part => [.. candidates(part).UnionBy(imported, one => one.Id)], Fitting);
-        if (name is not "" || !found.IsEmpty)
+        if (name is not "" || !AgreementSearch.CanFind(Search) || !found.IsEmpty)
             return found;
         var signed = await AgreementSearch.FindAsync(call, lists, query, Search);
         return new(query, _ => [.. signed], people.WithOwners);

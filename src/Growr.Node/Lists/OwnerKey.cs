@@ -19,7 +19,11 @@ public sealed class OwnerKey(byte[] key)
         return new(HMACSHA256.HashData(seed, Encoding.UTF8.GetBytes(tenant.Value)));
     }
 
-    public string Seal(ActorId person, ProjectKey project) => Convert.ToBase64String(Encrypted(person, project.Value));
+    public string Seal(ActorId person, ProjectKey project) => SealAll([person], project)[0];
+
+    /// <summary>Making the cipher takes longer than using it.</summary>
+    public string[] SealAll(IEnumerable<ActorId> people, ProjectKey project) =>
+        Array.ConvertAll(Encrypted(people, project.Value), Convert.ToBase64String);
 
     /// <summary>The account of a row's borrower; null for none.</summary>
     public ActorId? Open(OwnedRow row)
@@ -33,13 +37,19 @@ public sealed class OwnerKey(byte[] key)
 
     /// <summary>What stands for an agent in rows and sums.</summary>
     public ActorId? AliasOf(ActorId? agent) => agent is { } id
-        ? new ActorId(Convert.ToHexStringLower(Encrypted(id, place: "").AsSpan(^Block..)))
+        ? new ActorId(Convert.ToHexStringLower(Encrypted([id], place: "")[0].AsSpan(^Block..)))
         : null;
 
-    private byte[] Encrypted(ActorId person, string place)
+    private byte[][] Encrypted(IEnumerable<ActorId> people, string place)
     {
         using var aes = Cipher();
-        return aes.EncryptCbc(Encoding.UTF8.GetBytes(person.Value), VectorOf(place));
+        aes.IV = VectorOf(place);
+        using var encryptor = aes.CreateEncryptor();
+        return
+        [
+            .. people.Select(person => Encoding.UTF8.GetBytes(person.Value))
+                .Select(id => encryptor.TransformFinalBlock(id, 0, id.Length)),
+        ];
     }
 
     private Aes Cipher()

@@ -20,7 +20,7 @@ public static class RowOwners
         where T : OwnedRow => people.Count == 0 ? [] :
     [
         .. table.Sums.Projects(sql).Select(project => project.Key).Distinct()
-            .SelectMany(project => people.Distinct().Select(person => key.Seal(person, project))).Chunk(UnlinkedMax)
+            .SelectMany(project => key.SealAll(people.Distinct(), project)).Chunk(UnlinkedMax)
             .SelectMany(some => table.Rows(sql, (query ?? new()).Among("owner", some))),
     ];
 
