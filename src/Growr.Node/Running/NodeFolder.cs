@@ -74,7 +74,8 @@ public sealed class NodeFolder : IDisposable
         RequireOneJournal(Path, database);
         Quarantine = new FeedQuarantine(File(QuarantineName));
         var disk = member is null ? null : new MemberDisk(Path, Quarantine);
-        Cores = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
+        CoresOnDisk = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
+        Cores = CoresOnDisk;
         if (disk is null) MemberDisk.Unmark(Path);
         Pause = StoredPause(RestoredName);
         try
@@ -83,7 +84,7 @@ public sealed class NodeFolder : IDisposable
                 ? KeyStore.OpenFile(named)
                 : KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0);
             ServerMark.Recall(Path, database, keysDatabase);
-            Release = new DataRelease((RocksCoreStorage)Cores, database, member?.Release);
+            Release = new DataRelease(CoresOnDisk, database, member?.Release);
             if (Release.IsOutdated && !mayUpgrade)
                 throw new UserError($"{Path} has the data of an earlier release. Start it with this release first.");
             if (Release.IsOutdated) UpgradeCheck.Require(Path, Keys, hasDatabase: database is not null);
@@ -145,6 +146,9 @@ public sealed class NodeFolder : IDisposable
     public CheckpointTables Checkpoints { get; }
     public FeedQuarantine Quarantine { get; }
     public OrganizationList Organizations { get; }
+
+    /// <summary>The files behind <see cref="Cores"/>. A cluster member writes them only through that.</summary>
+    internal RocksCoreStorage CoresOnDisk { get; }
 
     internal DataRelease Release { get; }
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Growr.Actors.Feeds;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Node.Running;
@@ -31,7 +30,7 @@ internal sealed class SpareMemory(GrowrNode node) : ISpareMemory
     {
         GC.Collect(generation: 1);
         // The search for damaged blocks fills it, however idle the node is.
-        ((RocksCoreStorage)node.Folder.Cores).DropCache();
+        node.Folder.CoresOnDisk.DropCache();
     }
 
     public void GiveBack()

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -28,6 +29,20 @@ public sealed class IdleMemberTests(PostgresServer server)
         Assert.Equal(count, node.OrganizationsHere.Count());
 
         long Statements() => database.Use(connection => connection.Rows(Count, row => row.GetInt64(0))[0]);
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task A_member_that_has_given_its_spare_memory_back_goes_on_writing_books()
+    {
+        await using var cluster = new MemberGroup(await server.NewDatabaseAsync());
+        var memory = new SpareMemory(await cluster.StartAsync("kisumu"));
+        var tenant = await cluster.AddOrganizationAsync("ahero");
+
+        memory.Tidy();
+        memory.GiveBack();
+
+        await cluster.CreateProjectAsync(tenant, "goats");
+        await cluster.ShowsAsync(tenant, 1);
     }
 
     // Longer than the pause between two looks for news.
