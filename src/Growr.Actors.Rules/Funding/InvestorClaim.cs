@@ -49,13 +49,32 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         var byName = claims.ToDictionary(claim => (claim.Source?.Id, claim.IntentId));
         foreach (var on in byDay.Select(day => day.Key).Append(asOf).Distinct().Order())
         {
-            foreach (var row in byDay[on])
-                (row.OfImportedLoans ? imported : byName[(row.FundingId, row.IntentId)]).Take(row, on, claims);
+            TakeDay([.. byDay[on].Select(row => (ClaimOf(row), row))], on, claims);
             foreach (var some in sources)
                 if (some is [{ IntentId: null } shared, ..]) shared.PassOn(some[1..], on);
         }
         return claims;
+
+        InvestorClaim ClaimOf(FundingRow row) => row.OfImportedLoans ? imported : byName[(row.FundingId, row.IntentId)];
     }
+
+    /// <summary>
+    /// Takes a day's rows in the order of their entry. But a refund cannot precede the capital that it repays, so that
+    /// capital comes first if it was entered late or corrected.
+    /// </summary>
+    private static void TakeDay(List<(InvestorClaim Claim, FundingRow Row)> rows, DateOnly on, List<InvestorClaim> all)
+    {
+        while (rows is [var (claim, first), ..])
+        {
+            var isEarly = IsCapital(first, FundingDirection.Outgoing) && first.Amount > claim.Principal;
+            var next = isEarly ? Math.Max(0, rows.FindIndex(one => one.Claim == claim && IsCapital(one.Row))) : 0;
+            claim.Take(rows[next].Row, on, all);
+            rows.RemoveAt(next);
+        }
+    }
+
+    private static bool IsCapital(FundingRow row, FundingDirection direction = FundingDirection.Incoming) =>
+        row.Kind == FundingKind.Principal && row.PaymentType == direction;
 
     /// <summary>The day from which a row counts.</summary>
     public static DateOnly DayOf(FundingRow row) => row.AssignedOn ?? row.ValueDate;
@@ -86,7 +105,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
 
     public void Take(FundingRow row, DateOnly on, List<InvestorClaim> all)
     {
-        if (row is { Kind: FundingKind.Principal, PaymentType: FundingDirection.Incoming }) DrawLevel(all, Tranche);
+        if (IsCapital(row)) DrawLevel(all, Tranche);
         var amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount;
         if (row.Kind == FundingKind.Principal) Move(amount, on);
         if (row.Kind == FundingKind.Yield) YieldPaid -= amount;

@@ -78,6 +78,19 @@ public sealed class RefundOrderTests
         Assert.Equal((Kes(1_000), Kes(10_000)), (account.LineOf("a").PrincipalNow, account.LineOf("b").PrincipalNow));
     }
 
+    [Theory]
+    [InlineData("j1", "j2")]
+    [InlineData("s1", "s2")]
+    public void Capital_that_is_entered_again_after_a_refund_of_its_day_gives_no_second_share(string other, string paid)
+    {
+        var mistyped = PayIn(paid, 10_000);
+        var account = Of(("j", 20_000), (other, 30_000)).After(mistyped).Run().Lend(30_000).After(Back(paid, 5_000));
+
+        var corrected = account.After(Revert("undo", mistyped.FundingKey.Value)).Run().After(PayIn(paid, 10_000)).Run();
+
+        Assert.Equal(account.Plan(Today).Lines, corrected.Plan(Today).Lines);
+    }
+
     [Fact]
     public void Junior_profit_is_shared_by_what_each_gave_in_any_order()
     {
