@@ -32,6 +32,7 @@ internal sealed class SpareMemoryJob(ISpareMemory memory, TimeSpan untilAsleep) 
             _sinceBusy = null;
             memory.GiveBack();
         }
-        return Task.FromResult(Next.Done);
+        // Each organization that moves to a cluster member wakes the job, and such looks would pass for quiet ones.
+        return Task.FromResult(Next.Rest(FindEvery));
     }
 }

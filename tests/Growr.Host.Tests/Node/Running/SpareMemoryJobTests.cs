@@ -25,6 +25,16 @@ public sealed class SpareMemoryJobTests
         Assert.Equal(expected, memory.Calls);
     }
 
+    [Fact]
+    public async Task Waking_the_job_does_not_bring_its_next_look_forward()
+    {
+        var job = new SpareMemoryJob(new Memory(), untilAsleep: TimeSpan.FromSeconds(30));
+
+        var next = await job.RunAsync(new WholeNode(), TestContext.Current.CancellationToken);
+
+        Assert.Equal(Next.Rest(TimeSpan.FromSeconds(15)), next);
+    }
+
     private sealed class Memory : ISpareMemory
     {
         public string Calls { get; private set; } = "";
