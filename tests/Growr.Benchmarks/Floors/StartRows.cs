@@ -9,10 +9,11 @@ internal static class StartRows
 {
     public static async Task BesideReleasedAsync(Bench bench)
     {
+        var released = await bench.OfReleasedAsync();
         (string Program, string Folder, List<double> Listed, List<double> Megabytes)[] sides =
         [
             (bench.Ours, await bench.CopyOfRawAsync(bench.Empty), [], []),
-            (await bench.ReleasedAsync(), await bench.CopyOfRawAsync(bench.Empty), [], []),
+            (released.Ours, await released.CopyOfRawAsync(bench.Empty), [], []),
         ];
         // The first start makes the books, and is not counted.
         foreach (var side in sides)
