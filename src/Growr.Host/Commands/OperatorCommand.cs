@@ -2,6 +2,7 @@ using System.CommandLine;
 using Growr.Actors.Feeds;
 using Growr.Features.Accounts;
 using Growr.Host.Cli;
+using Growr.Host.Run;
 using Growr.Node.Running;
 
 namespace Growr.Host.Commands;
@@ -16,16 +17,20 @@ internal static class OperatorCommand
         var recover = new Command("recover",
             "Print a one-time code that registers a new operator or restores one who is locked out. It is valid for "
             + "an hour, and the node can be running.") { data, json };
-        recover.SetAction(arguments => Recover(arguments.GetValue(data)!, new Output(output, errors, arguments.GetValue(json))));
+        var keyFile = new KeyFileOption();
+        keyFile.AddTo(recover);
+        recover.SetAction(arguments => Recover(
+            Path.GetFullPath(arguments.GetValue(data)!), keyFile.Read(arguments),
+            new Output(output, errors, arguments.GetValue(json))));
         return new Command("operator", "Restore access for the operators of this node.") { recover };
     }
 
-    private static int Recover(string folder, Output print)
+    private static int Recover(string folder, string? keyFile, Output print)
     {
-        if (!File.Exists(Path.Combine(folder, KeyStore.FileName)))
-            throw new UserError($"{Path.GetFullPath(folder)} is not the data folder of a node. Name the folder with "
+        if (!File.Exists(Path.Combine(folder, KeyStore.FileName)) && !NodeFolder.IsOfCluster(folder))
+            throw new UserError($"{folder} is not the data folder of a node. Name the folder with "
                 + "--data, such as --data growr-data.");
-        using var keys = KeyStore.Open(folder, mayCreate: false);
+        using var keys = KeyStore.OpenFile(NodeFolder.KeyFileOf(folder, keyFile));
         var code = new RecoveryCode(folder, TimeProvider.System).Make(keys);
         if (print.IsJson) print.Json(new { setupCode = code });
         print.Say($"Setup code, valid once and for an hour: {code}");
