@@ -58,7 +58,7 @@ internal static class DatabaseAdvice
             HostState.ReadOnly => $"{name} is read-only.",
             HostState.FormerPrimary when !isUsable => $"{name} is a former primary, which lacks the later changes.",
             HostState.FormerPrimary =>
-                $"{name} is a former primary, and is not used. Stop it, and make it a standby with pg_rewind.",
+                $"{name} is a former primary, and is not used. Stop it, and rebuild it as a standby.",
             HostState.Rival when !isUsable => $"{name} is a primary.",
             HostState.Rival => $"{name} is a second primary, and is not used. Stop it.",
             HostState.OtherInstallation =>

@@ -11,7 +11,7 @@ namespace Growr.Actors.Tests.Payments;
 public sealed class PaymentInvariantTests
 {
     /// <summary>
-    /// I3 and I12 for one payment against a loan that keeps a ledger: whatever is sent in whatever order, however often steps are
+    /// One payment against a loan that keeps a ledger: whatever is sent in whatever order, however often steps are
     /// lost and tried again, the loan and the funds hold the money exactly when the payment is CONFIRMED.
     /// </summary>
     [Fact]

@@ -100,8 +100,8 @@ public static class ClusterHosting
 
     private static string TypeName(Type type) => $"{type.FullName}, {type.Assembly.GetName().Name}";
 
-    // A killed member is replaced within two seconds, a frozen one within eight. Safe only with HomeFence: two members
-    // may take themselves for the home of an organization for a moment.
+    // These times replace a lost member within seconds. They are safe only with HomeFence: two members may take
+    // themselves for the home of an organization for a moment.
     private static readonly string Members = $$"""
         akka.actor.creation-timeout = 120s
         akka.scheduler.tick-duration = 50ms
