@@ -18,16 +18,18 @@ public static class FolderFlush
         finally { _ = close(descriptor); }
     }
 
-    /// <summary>Makes a folder whose name survives loss of power, with those above it that are new.</summary>
+    /// <summary>Makes a <see cref="PrivateFolder"/> whose name survives loss of power, with the new ones above it.
+    /// </summary>
     /// <returns>The folder.</returns>
     /// <exception cref="IOException">The disk refused.</exception>
     public static string Make(string folder)
     {
         if (Directory.Exists(folder)) return folder;
-        var above = Path.GetDirectoryName(Path.GetFullPath(folder))!;
-        Make(above);
-        Directory.CreateDirectory(folder);
-        Flush(above);
+        var changed = new List<string>();
+        for (var at = Path.GetFullPath(folder); !Directory.Exists(at); changed.Add(at))
+            at = Path.GetDirectoryName(at)!;
+        PrivateFolder.Create(folder);
+        changed.ForEach(Flush);
         return folder;
     }
 

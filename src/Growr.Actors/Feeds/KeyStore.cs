@@ -143,7 +143,7 @@ public sealed class KeyStore : IDisposable
     private static void Create(string path, Span<byte> secret)
     {
         RandomNumberGenerator.Fill(secret);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        PrivateFolder.Create(Path.GetDirectoryName(path)!);
         var draft = path + ".new";
         File.Delete(draft);
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0 };

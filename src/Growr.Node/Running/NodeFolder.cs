@@ -62,7 +62,7 @@ public sealed class NodeFolder : IDisposable
         string? keyFile = null, bool mayUpgrade = true, bool needsAccounts = false)
     {
         Path = System.IO.Path.GetFullPath(path);
-        try { Directory.CreateDirectory(Path); }
+        try { PrivateFolder.Create(Path); }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new UserError($"{Path} cannot be used as data folder: {fault.Message} Choose a folder that you can "

@@ -38,12 +38,6 @@ internal static class PrivateFile
         if (Directory.Exists(path)) Directory.Delete(path, recursive: true);
     }
 
-    public static void CreateFolder(string path)
-    {
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(path);
-        else Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute);
-    }
-
     /// <summary>Opens a file without locking it.</summary>
     public static FileStream Read(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);

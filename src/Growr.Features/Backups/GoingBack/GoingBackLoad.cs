@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Node.Custody;
 
@@ -17,7 +18,7 @@ internal sealed class GoingBackLoad(
     {
         try
         {
-            PrivateFile.CreateFolder(folder.Scratch);
+            PrivateFolder.Create(folder.Scratch);
             var handed = HandedCopy.In(Asked) ?? throw new UserError($"{Asked} is incomplete.");
             var keys = HandedCopy.KeysIn(Asked, node.Keys);
             CompleteRing(keys);

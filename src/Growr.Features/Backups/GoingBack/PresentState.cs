@@ -28,7 +28,7 @@ internal sealed class PresentState : IDisposable
         _organization = organization;
         _scratch = new(scratch);
         _keys = HandedCopy.KeysIn(kept, node.Keys);
-        PrivateFile.CreateFolder(scratch);
+        PrivateFolder.Create(scratch);
         using var file = new BackupFile(HandedCopy.ArchiveIn(kept));
         using var loader = new NodeLoader(_features, _scratch, file.Note);
         loader.Begin();

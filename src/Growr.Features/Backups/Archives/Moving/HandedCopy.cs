@@ -50,12 +50,12 @@ internal sealed record HandedCopy(TenantId Tenant, bool AcceptsDamage, string? N
         try
         {
             PrivateFile.RemoveFolder(draft);
-            PrivateFile.CreateFolder(draft);
+            PrivateFolder.Create(draft);
             var (note, keys) = write(Path.Combine(draft, ArchiveName));
             KeysFile.Write(Path.Combine(draft, KeysName), note with { At = keys.At }, keys, PassphraseOf(secret));
             var about = new HandedCopy(note.Organization!.Value, acceptsDamage, note.OrganizationName) { At = note.At };
             CustodyFile.Write(Path.Combine(draft, AboutName), about);
-            PrivateFile.CreateFolder(Path.GetDirectoryName(folder)!);
+            PrivateFolder.Create(Path.GetDirectoryName(folder)!);
             Directory.Move(draft, folder);
             FolderFlush.Flush(Path.GetDirectoryName(folder)!);
         }

@@ -177,7 +177,7 @@ internal sealed class StagedCopy : IDisposable
     /// <returns>The heads of its books.</returns>
     private List<ArchivePart> Unpack(BackupNote note, CopyGuard guard)
     {
-        PrivateFile.CreateFolder(_scratch.Folder);
+        PrivateFolder.Create(_scratch.Folder);
         var room = DiskRoom.In(_scratch.Folder, _scratch.Folder);
         var heads = new List<ArchivePart>();
         using var file = new BackupFile(_check.Backup);

@@ -92,7 +92,7 @@ internal sealed class NodeArchive(
         {
             PrivateFile.RemoveFolder(scratch);
             Room.Require(bytes: 0);
-            PrivateFile.CreateFolder(scratch);
+            PrivateFolder.Create(scratch);
             var identity = secret.Writer("identity").KeyPair;
             if (Organization is not { } tenant) return WriteOnce(identity, create, full, replaysBooks);
             return new CopyWriter(features, node, tenant, scratch, Room, progress)

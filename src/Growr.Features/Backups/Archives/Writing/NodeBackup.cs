@@ -28,7 +28,7 @@ internal static class NodeBackup
         try
         {
             PrivateFile.RemoveFolder(draft);
-            PrivateFile.CreateFolder(draft);
+            PrivateFolder.Create(draft);
             var scratch = Path.Combine(draft, "scratch");
             var writer = new NodeArchive(features, node, scratch, clock, progress) { Organization = organization };
             var (note, keys, _, _) = writer.Write(
