@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using Growr.Actors.Common;
 using Growr.Host.Backup;
@@ -38,6 +39,10 @@ public static class CommandLine
                 return UserError.Usage;
             }
             PlatformCheck.Require(parsed, OperatingSystem.IsWindows());
+            // The library waits after a signal only for an action that has returned its task.
+            if (parsed.Action is AsynchronousCommandLineAction action)
+                parsed.CommandResult.Command.SetAction((arguments, stop) =>
+                    Task.Run(() => action.InvokeAsync(arguments, stop), CancellationToken.None));
             // Ctrl-C and SIGTERM cancel the token; a command drains and ends by itself.
             return await parsed.InvokeAsync(new InvocationConfiguration
             {

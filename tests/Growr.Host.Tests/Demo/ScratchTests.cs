@@ -6,12 +6,12 @@ namespace Growr.Host.Tests.Demo;
 [Slow]
 public sealed class ScratchTests
 {
-    [Fact]
-    public async Task A_demo_that_is_stopped_in_the_middle_ends_with_0_and_leaves_nothing_behind()
+    [Theory, InlineData("Starting a node"), InlineData("opens a project")]
+    public async Task A_demo_that_is_stopped_in_the_middle_ends_with_0_and_leaves_nothing_behind(string said)
     {
         using var temp = new TestFolder();
         await using var demo = GrowrProcess.StartIn(temp.Path, "demo");
-        await demo.SaysAsync("opens a project");
+        await demo.SaysAsync(said);
         Assert.NotEmpty(Directory.GetDirectories(temp.Path, "growr-demo-*"));
         await demo.SignalAsync("INT");
         var ended = await demo.EndAsync();
