@@ -265,7 +265,8 @@ internal sealed class RocksDatabase : IDisposable
         try { Directory.CreateDirectory(folder); }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            throw new IOException($"Cannot make the folder {folder}: {cause.Message}. Choose another --data folder.", cause);
+            throw new IOException($"Cannot make the folder {folder}: {cause.Message.TrimEnd('.')}. "
+                + "Choose another --data folder.", cause);
         }
     }
 

@@ -85,7 +85,7 @@ public sealed class SwarmActor : ReceiveActor
         Receive<PeerListenerActor.Bound>(bound => _listening.Set(new SwarmReplies.Listening(bound.Endpoint)));
         Receive<PeerListenerActor.BindFailed>(failed => _listening.Set(
             new SwarmReplies.NotListening($"This node cannot listen on {failed.Endpoint}: {failed.Message}. Choose "
-                + "another port.")));
+                + "another port with --listen.")));
         Receive<PeerListenerActor.Accepted>(accepted =>
             Connect(new TcpLink(accepted.Socket, isInitiator: false, _settings.Time, _metrics.Tcp), new ConnectedPeer(accepted.Peer)));
         Receive<PeerDialerActor.Dialled>(dialled =>

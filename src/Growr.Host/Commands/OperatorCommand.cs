@@ -34,7 +34,7 @@ internal static class OperatorCommand
         var code = new RecoveryCode(folder, TimeProvider.System).Make(keys);
         if (print.IsJson) print.Json(new { setupCode = code });
         print.Say($"Setup code, valid once and for an hour: {code}");
-        print.Say("Send it to the running node with registerOperator, your e-mail address and a new password. Then set "
+        print.Say("Open /setup on the running node, and enter it with your e-mail address and a new password. Then set "
             + "up your authenticator again.");
         return 0;
     }

@@ -109,12 +109,16 @@ public static class DemoCommand
         }
     }
 
-    /// <exception cref="UserError">An organization that no demo made has its data there.</exception>
+    /// <exception cref="UserError">A node or an organization that no demo made has its data there.</exception>
     private static void RequireNobodyElse(string folder)
     {
         var invented = NeighbourPlan.All.Select(plan => plan.LegalName).Append(LegalName);
-        if (new OrganizationFile(folder).Read().FirstOrDefault(one => !invented.Contains(one.LegalName)) is { } real)
-            throw new UserError($"{folder} contains the data of {real.Name}. The demo invents a cooperative, so choose "
+        var organizations = new OrganizationFile(folder).Read();
+        var owner = organizations.Count == 0 && Directory.Exists(Path.Combine(folder, NodeFolder.CoresName))
+            ? "a node"
+            : organizations.FirstOrDefault(one => !invented.Contains(one.LegalName))?.Name;
+        if (owner is not null)
+            throw new UserError($"{folder} contains the data of {owner}. The demo invents a cooperative, so choose "
                 + "another folder for it.", UserError.Usage);
     }
 

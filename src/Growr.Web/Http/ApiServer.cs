@@ -9,6 +9,7 @@ using Growr.Web.Api;
 using Growr.Web.Http.Forwarding;
 using Growr.Web.Portals;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -112,7 +113,11 @@ internal sealed class ApiServer : IAsyncDisposable
         }
         _app.UseResponseCompression().Serve(Routes, Front.ForClients);
         _node.Get<OwnAddress>().Find = () => Address;
-        await _app.StartAsync();
+        try { await _app.StartAsync(); }
+        catch (IOException taken) when (taken.InnerException is AddressInUseException)
+        {
+            throw new UserError($"{taken.Message} Choose another port with --http.");
+        }
         SetupCode = await _node.Get<Operators>().AnyAsync() ? null : _node.Get<SetupCode>().Reveal();
     }
 

@@ -24,14 +24,14 @@ public sealed class FailureTests : IDisposable
         Assert.Contains($"{endpoint} cannot be reached", result.Error(UserError.Failure), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_port_that_is_in_use()
+    [Theory, InlineData("--listen", "--http"), InlineData("--http", "--listen")]
+    public async Task A_port_that_is_in_use(string taken, string free)
     {
         using var listener = Listen(out var endpoint);
-        var result = await InProcess.RunAsync("run", "--data", _folder.Path, "--listen", endpoint);
+        var result = await InProcess.RunAsync("run", "--data", _folder.Path, taken, endpoint, free, "127.0.0.1:0");
         var line = result.Error(UserError.Failure);
         Assert.Contains(endpoint, line, StringComparison.Ordinal);
-        Assert.Contains("Choose another port", line, StringComparison.Ordinal);
+        Assert.Contains($"Choose another port with {taken}", line, StringComparison.Ordinal);
     }
 
     [Fact, Slow]
@@ -82,6 +82,14 @@ public sealed class FailureTests : IDisposable
         var result = await InProcess.RunAsync("demo", "--data", _folder.Path);
         Assert.Contains("contains the data of Kisumu Savers", result.Error(UserError.Usage), StringComparison.Ordinal);
         Assert.Equal(["organizations.json"], Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName));
+    }
+
+    [Fact]
+    public async Task A_demo_in_the_folder_of_a_node_without_organizations()
+    {
+        new NodeFolder(_folder.Path).Dispose();
+        var result = await InProcess.RunAsync("demo", "--data", _folder.Path);
+        Assert.Contains("contains the data of a node", result.Error(UserError.Usage), StringComparison.Ordinal);
     }
 
     [Theory]
