@@ -101,11 +101,14 @@ async function signIn (address, name, width) {
   return visitor
 }
 
-const office = lender => withGrowr('demo --serve', async printed => {
+const office = () => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  await saveRow('overview', lender, await admin.downTo('main'), await borrower.downTo('main table'))
+  const fund = await signIn(address, /Lakeside/, 420)
+  await fund.press('Discover', 'Sewing machines')
+  await saveRow('overview',
+    await fund.downTo('text=No due date missed'), await admin.downTo('main'), await borrower.downTo('main table'))
   await borrower.press('Your guarantees')
   await saveRow('guarantee', await borrower.downTo('main'))
   for (const [name, last, ...labels] of [
@@ -195,15 +198,12 @@ const network = () => withGrowr('demo --network --serve', async printed => {
   await investor.page.setViewportSize({ width: 420, height: 800 })
   await saveRow('marketplace',
     await card('Sewing machines'), await card('Nets and cool boxes'), await card('Stock for market stalls'))
-  await investor.press('Sewing machines')
-  const lender = await investor.downTo('text=No due date missed', 420)
   await investor.page.setViewportSize({ width: investor.width, height: 700 })
   await investor.press('Investments', /Dairy goats/)
   save('remote-investment', await investor.downTo('text=Enter a value of your own'))
-  return lender
 })
 
-const sets = { start, demo: async () => office(await network()) }
+const sets = { start, demo: () => network().then(office) }
 try {
   for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(sets)) await sets[name]()
 } finally {
