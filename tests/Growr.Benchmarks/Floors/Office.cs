@@ -10,7 +10,7 @@ namespace Growr.Benchmarks.Floors;
 internal sealed class Office(Client admin, FilledLender lender, string tokenFile, CancellationToken stop)
 {
     private string? _cursor, _month;
-    private int _searches;
+    private int _searches, _repayments;
 
     public Client Admin => admin;
 
@@ -63,7 +63,9 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
     /// <summary>The admin enters a repayment with its proof.</summary>
     public async Task EnterRepaymentAsync(int member)
     {
-        var amount = new { amount = "100", currency = "KES" };
+        // A repeated amount would wait for a second admin, and the last release has no argument that confirms it.
+        var cents = Interlocked.Increment(ref _repayments);
+        var amount = new { amount = $"{1 + cents / 100}.{cents % 100:D2}", currency = "KES" };
         var payment = await admin.AskAsync(
             AddRepayment, new { id = Ids.NewRandom(), loan = lender.LoanOf(member), amount, proof = Ids.NewRandom() });
         if (payment.GetProperty("status").GetString() != "CONFIRMED")
@@ -124,8 +126,7 @@ internal sealed class Office(Client admin, FilledLender lender, string tokenFile
 
     private const string AddRepayment = """
         mutation($id: ID!, $loan: ID!, $amount: MoneyInput!, $proof: String!) {
-          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof, isUnusual: true) {
-            status } }
+          addRepayment(commandId: $id, loanKey: $loan, amount: $amount, rail: BANK, proof: $proof) { status } }
         """;
 
     private const string SeniorSource = """
