@@ -149,7 +149,7 @@ internal sealed class Gate(
         if (caller.Session is not null && info.Type.IsAssignableTo(typeof(IAnonymous)))
             caller = Caller.Public with { From = caller.From, Language = caller.Language };
         var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;
-        var receiptId = info.GetsReceipt && caller.IsSignedIn && asked is not null
+        var requestId = info is { IsCommand: true, IsWayIn: false } && caller.IsSignedIn && asked is not null
             ? receipts.IdOf(caller, info, commandId, Node.FindOrganization(caller.Tenant)?.GoingBack)
             : null;
         if (audited is null)
@@ -158,9 +158,9 @@ internal sealed class Gate(
             node.RequireAcceptedDate();
         if (!info.IsEssential)
             await TakeQuotaAsync(caller);
-        var outcome = await (receiptId is null
+        var outcome = await (requestId is null
             ? audited.RunAsync(AnswerAsync)
-            : repeats.InTurnAsync(receiptId, () => audited.RunAsync(AnswerAsync), stop));
+            : repeats.InTurnAsync(requestId, () => audited.RunAsync(AnswerAsync), stop));
         if (Observer is { } observer)
             await observer(caller, commandId!, asked!);
         return outcome is IPersonalAnswer personal && !caller.KnowsPeople ? personal.WithoutPersonalData() : outcome;
@@ -175,7 +175,7 @@ internal sealed class Gate(
         }
 
         Task<object?> OnceAsync(Call call) =>
-            receiptId is null ? answer(call) : repeats.RunAsync(receiptId, call, answer);
+            requestId is not null && info.GetsReceipt ? repeats.RunAsync(requestId, call, answer) : answer(call);
     }
 
     // What a quota refuses is not noted: the log would grow by it.

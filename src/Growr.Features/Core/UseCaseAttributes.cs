@@ -79,7 +79,8 @@ internal sealed class UndatedAttribute : Attribute;
 
 /// <summary>
 /// A command that recognizes its repeats without the gate, which saves a read and a row. The steps of an application
-/// and of a repayment can, because each stores an event under its ID whenever it succeeds.
+/// and of a repayment can, because each stores an event under its ID whenever it succeeds. The gate still lets a repeat
+/// wait for the first request.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class WithoutReceiptAttribute : Attribute;

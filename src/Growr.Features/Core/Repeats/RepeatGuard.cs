@@ -18,11 +18,11 @@ internal sealed class RepeatGuard(CommandReceipts receipts)
 {
     private readonly ConcurrentDictionary<string, Task> _running = [];
 
-    /// <summary>Lets a repeat wait until the first request has ended, with its receipt.</summary>
-    public async Task<object?> InTurnAsync(string receiptId, Func<Task<object?>> run, CancellationToken stop)
+    /// <summary>Lets a repeat wait until the first request has ended, with its receipt if it gets one.</summary>
+    public async Task<object?> InTurnAsync(string requestId, Func<Task<object?>> run, CancellationToken stop)
     {
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        while (_running.GetOrAdd(receiptId, turn.Task) is var running && running != turn.Task)
+        while (_running.GetOrAdd(requestId, turn.Task) is var running && running != turn.Task)
             await running.WaitAsync(stop);
         try
         {
@@ -30,7 +30,7 @@ internal sealed class RepeatGuard(CommandReceipts receipts)
         }
         finally
         {
-            _running.TryRemove(receiptId, out _);
+            _running.TryRemove(requestId, out _);
             turn.SetResult();
         }
     }

@@ -66,6 +66,19 @@ public sealed class PaymentApiTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task Copies_of_one_request_that_arrive_together_count_as_one_code()
+    {
+        var loan = await PaidOutAsync("+254739000091");
+        var request = RequestCode(loan.Key, "100");
+
+        var answers = await Task.WhenAll(Enumerable.Range(0, 12).Select(_ => house.Agent.DataAsync(request)));
+
+        Assert.Single(answers.Select(answer => LendingHouse.TextOf(answer, "requestPaymentCode", "key")).Distinct());
+        for (var i = 0; i < 4; i++) await house.Agent.DataAsync(RequestCode(loan.Key, "100"));
+        Assert.Equal("RATE_LIMITED", await house.Agent.CodeAsync(RequestCode(loan.Key, "100")));
+    }
+
+    [Fact]
     public async Task What_is_typed_wrongly_uses_up_neither_codes_nor_tries()
     {
         var loan = await PaidOutAsync("+254739000016");

@@ -42,6 +42,22 @@ public sealed class RepeatGuardTests(PostgresServer server)
     }
 
     [Fact]
+    public async Task A_repeat_also_waits_if_its_command_gets_no_receipt()
+    {
+        await using var portal = await PortalNode.StartAsync();
+        var firstEnds = new TaskCompletionSource();
+        var first = portal.Api.Gate.DoAsync(Sender, "1", new Unreceipted("a") { Work = _ => firstEnds.Task });
+        var repeat = SendAsync(portal, "1", new Unreceipted("a"));
+
+        await SendAsync(portal, "2", new Unreceipted("a"));
+        Assert.Equal(1, _runs);
+
+        firstEnds.SetResult();
+        Assert.Equal(["done", "done"], await Task.WhenAll(first, repeat));
+        Assert.Equal(2, _runs);
+    }
+
+    [Fact]
     public async Task A_repeat_sends_no_second_notice()
     {
         await using var texts = await TextInbox.OpenAsync();
@@ -121,4 +137,7 @@ public sealed class RepeatGuardTests(PostgresServer server)
 
     [OwnAccount, ForDiallers, OnRepeat(Repeat.RunAgain)]
     private sealed record Careful(string Text) : Careless(Text);
+
+    [OwnAccount, ForDiallers, WithoutReceipt]
+    private sealed record Unreceipted(string Text) : Careless(Text);
 }
