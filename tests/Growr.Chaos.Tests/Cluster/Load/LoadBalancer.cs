@@ -9,7 +9,8 @@ internal sealed class LoadBalancer : IAsyncDisposable
 {
     public const string Policy =
         "requests go in turn to the members whose /health/ready answered within 1 s (asked every 0.5 s); a request "
-        + "is sent again to the next member after 1 s without an answer, or 0.05 to 0.4 s after a retryable error";
+        + "is sent again to the next member after 1 s without an answer, or 0.05 to 0.4 s after a retryable error; "
+        + "only the measured clients keep that pace, and the others double the second up to 8 s";
 
     private readonly IReadOnlyList<Member> _members;
     private readonly LogFile _log;
@@ -42,18 +43,26 @@ internal sealed class LoadBalancer : IAsyncDisposable
     public CancellationToken Stopping => _stopping.Token;
 
     /// <summary>Sends a request until there is an answer that is not retryable.</summary>
-    public async Task<Answer> AskAsync(string document, string? token)
+    /// <remarks>
+    /// A client that is not measured waits longer for each copy. If all kept their pace, a slow moment would bring five
+    /// copies of every request, and two cores would never again answer one before its sender has given up.
+    /// </remarks>
+    public async Task<Answer> AskAsync(string document, string? token, bool isMeasured)
     {
         using var answered = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
-        var open = new List<Task<Answer>>();
+        var (open, wait) = (new List<Task<Answer>>(), AgainAfter);
         for (var (turn, pause) = (Interlocked.Increment(ref _requests), 50); ; turn++)
         {
             if (!IsPaused)
-                open.Add(SendAsync(Choose(turn), document, token, 5 * AgainAfter, answered.Token));
-            var first = await Task.WhenAny([.. open, Task.Delay(AgainAfter, answered.Token)]);
+                open.Add(SendAsync(Choose(turn), document, token, 5 * wait, answered.Token));
+            var first = await Task.WhenAny([.. open, Task.Delay(wait, answered.Token)]);
             Stopping.ThrowIfCancellationRequested();
             if (first is not Task<Answer> attempt)
+            {
+                if (!isMeasured && !IsPaused && wait < WaitMax)
+                    wait *= 2;
                 continue;
+            }
             if (await attempt is { IsRetryable: false } answer)
             {
                 await answered.CancelAsync();
@@ -126,4 +135,6 @@ internal sealed class LoadBalancer : IAsyncDisposable
     }
 
     private static string Cut(string text, int length) => text[..Math.Min(length, text.Length)].Replace('\n', ' ');
+
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(8);
 }

@@ -88,7 +88,7 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     {
         var command = recorder.Next();
         var shown = await Admin.AskAsync(
-            Person.Mutation("updateProject", command, Describing(number), "organizationId"));
+            Person.Mutation("updateProject", command, Describing(number), "organizationId"), isMeasured: true);
         recorder.CheckOwner(this, shown, "organizationId");
         recorder.Commands.Enqueue(new Acknowledged(Id, Admin.Id, command, "updateProject", $"{number}"));
     }

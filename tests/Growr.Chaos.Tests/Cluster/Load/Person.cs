@@ -79,25 +79,26 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
         AskAsync(Mutation(field, recorder.Next(), arguments, selection));
 
     /// <exception cref="InvalidDataException">The request was refused for good.</exception>
-    public async Task<JsonElement> AskAsync(string document)
+    public async Task<JsonElement> AskAsync(string document, bool isMeasured = false)
     {
         while (true)
         {
             var token = Token;
-            var answer = await balancer.AskAsync(document, token);
+            var answer = await balancer.AskAsync(document, token, isMeasured);
             if (answer.Status != 401 || token is null)
                 return answer.Value;
             await RenewAsync(token);
         }
     }
 
+    /// <summary>A measured request may be waiting for this one.</summary>
     private async Task RenewAsync(string refused)
     {
         await _renewing.WaitAsync();
         try
         {
             if (Token == refused)
-                Take((await balancer.AskAsync(Renewal(), token: null)).Value);
+                Take((await balancer.AskAsync(Renewal(), token: null, isMeasured: true)).Value);
         }
         finally
         {

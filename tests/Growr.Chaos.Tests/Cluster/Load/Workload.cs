@@ -81,10 +81,7 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
         await Task.WhenAll(_working);
     }
 
-    /// <summary>
-    /// Rests for some paces after each round, so that two cores are not always full. Once answers take over a second,
-    /// clients send each request to every member, and the cluster never catches up.
-    /// </summary>
+    /// <summary>Rests for some paces after each round, so that two cores are not always full.</summary>
     private Task RepeatAsync(Office office, Func<Task> work, int rest) => RepeatAsync(async () =>
     {
         await work();
