@@ -11,7 +11,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [quick, lint, always, turn1, turn2, turn3, turn4, turn5, turn6]
+        part: [quick, lint, always, turn1, turn2, turn3, turn4, turn5, turn6, turn7, turn8]
     runs-on: ubuntu-latest
     timeout-minutes: 45
     # The tests need root, the packages of Debian, and the right to make network namespaces and mounts.

@@ -8,10 +8,11 @@ internal sealed class TestPlan
 {
     public const string Quick = "quick";
     public const string Always = "always";
-    public const string LastTurn = "turn6";
+    public const string LastTurn = "turn8";
     public const string Deep = "deep";
 
-    private static readonly string[] ListedSuites = [Quick, Always, "turn1", "turn2", "turn3", "turn4", "turn5"];
+    private static readonly string[] ListedSuites =
+        [Quick, Always, "turn1", "turn2", "turn3", "turn4", "turn5", "turn6", "turn7"];
 
     private readonly Dictionary<string, List<string>> _entriesBySuite =
         ListedSuites.ToDictionary(suite => suite, _ => new List<string>());

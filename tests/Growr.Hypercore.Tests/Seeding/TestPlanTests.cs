@@ -18,13 +18,13 @@ public sealed class TestPlanTests
     [InlineData("Growr.Host.Tests.Rails.Bitcoin.FeeTests.Any", "turn1")]
     [InlineData("Growr.Interop.Tests.Gateway.ReleasedSchemaTests.Any", "always")]
     [InlineData("Growr.Interop.Tests.Bee.BeeTests.Any", "turn2")]
-    [InlineData("Growr.Host.Tests.Clients.NewTests.Any", "turn6")]
+    [InlineData("Growr.Host.Tests.Clients.NewTests.Any", "turn8")]
     public void A_test_belongs_to_the_first_suite_that_names_it_or_else_to_the_last_turn(string test, string suite) =>
         Assert.Equal(suite, Plan.SuiteOf(test, Trait("Other", "any"), hasChanged: false));
 
     [Theory]
-    [InlineData("Slow", "true", false, "turn6")]
-    [InlineData("Needs", "Root", false, "turn6")]
+    [InlineData("Slow", "true", false, "turn8")]
+    [InlineData("Needs", "Root", false, "turn8")]
     [InlineData("Needs", "Deep", false, "deep")]
     [InlineData("Other", "any", true, "quick")]
     [InlineData("Slow", "true", true, "always")]
@@ -34,7 +34,7 @@ public sealed class TestPlanTests
         Assert.Equal(suite, Plan.SuiteOf("Growr.Host.Tests.Cli.UsageTests.Any", Trait(trait, value), hasChanged));
 
     [Theory]
-    [InlineData("[turn7]")]
+    [InlineData("[turn9]")]
     [InlineData("Host.Cli")]
     public void A_line_outside_the_known_suites_is_refused(string line) =>
         Assert.Contains(line, Assert.Throws<FormatException>(() => new TestPlan([line])).Message);
