@@ -1,5 +1,5 @@
 # One node as an image. Build it in the root of the repository:
-#   docker build -f deploy/container/Dockerfile -t growr:2.0.0 .
+#   docker build -f deploy/container/Dockerfile -t growr:2.1.0 .
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 ARG TARGETARCH
 # Compiling ahead of time takes two minutes here, and shortens every start.

@@ -9,7 +9,7 @@ resources:
 images:
   - name: growr
     newName: growr      # with the registry you push it to
-    newTag: 2.0.0
+    newTag: 2.1.0
 # Each change gives them new names, so that the node starts again with it.
 configMapGenerator:
   - name: growr

@@ -69,9 +69,9 @@ cloud_originator() {
 upgrade() {
   url=http://$host
   git -C "$root" archive --prefix previous/ "$previous" deploy | tar -x -C "$work"
-  wrap_program 1.5.0 "$released" "$work/previous/deploy/container/Dockerfile"
+  wrap_program 2.0.0 "$released" "$work/previous/deploy/container/Dockerfile"
   prepare self-hosted "$work/previous/deploy"
-  start_release 1.5.0
+  start_release 2.0.0
   set_up_and_lend
   turn_backups_on
   cp -r "$root"/deploy/compose/self-hosted/* .

@@ -25,7 +25,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:2.0.0
+    image: growr:2.1.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
@@ -69,7 +69,7 @@ services:
   follower:
     # One container if .env has a BOOK_KEY, and otherwise none.
     scale: 0${BOOK_KEY:+1}
-    image: growr:2.0.0
+    image: growr:2.1.0
     # The service "node" builds it.
     pull_policy: never
     command: [book, follow, "${BOOK_KEY:-}", --peer, "${BOOK_PEER:-}", --json]

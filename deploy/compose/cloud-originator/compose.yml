@@ -8,7 +8,7 @@ x-logging: &logging
   options: {max-size: 20m, max-file: "5"}
 
 x-member: &member
-  image: growr:2.0.0
+  image: growr:2.1.0
   # The service "keys" builds it.
   pull_policy: never
   restart: unless-stopped
@@ -64,7 +64,7 @@ services:
       - certificates:/data
 
   keys:
-    image: growr:2.0.0
+    image: growr:2.1.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

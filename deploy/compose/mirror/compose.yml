@@ -25,7 +25,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:2.0.0
+    image: growr:2.1.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

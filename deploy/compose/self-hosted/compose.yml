@@ -26,7 +26,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:2.0.0
+    image: growr:2.1.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
@@ -59,7 +59,7 @@ services:
   # Practises a restore beside the node, in a volume that ends with the container; see docs/operating/restore.md.
   drill:
     profiles: [drill]
-    image: growr:2.0.0
+    image: growr:2.1.0
     logging: *logging
     healthcheck: {disable: true}
     env_file: .env

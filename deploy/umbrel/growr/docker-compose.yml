@@ -21,8 +21,8 @@ services:
       - ${APP_DATA_DIR}/page:/page:ro
 
   node:
-    # An app store wants images in a registry, and their digests after the version: name:2.0.0@sha256:...
-    image: growr:2.0.0
+    # An app store wants images in a registry, and their digests after the version: name:2.1.0@sha256:...
+    image: growr:2.1.0
     user: "1000:1000"
     restart: on-failure
     logging: *logging

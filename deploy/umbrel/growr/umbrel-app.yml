@@ -3,7 +3,7 @@ manifestVersion: 1
 id: growr
 category: finance
 name: Growr
-version: "2.0.0"
+version: "2.1.0"
 tagline: Micro-lending for cooperatives, in books that anybody can verify
 description: >-
   Growr keeps the loans, payments and funds of a lending cooperative. It publishes signed books without names, with

@@ -13,8 +13,8 @@ namespace Growr.Benchmarks.Floors;
 /// <param name="Ours">The published program that is measured.</param>
 internal sealed record Bench(Site Site, string Ours)
 {
-    /// <summary>The commit of the last release, 1.5.0.</summary>
-    private const string Baseline = "4b941461";
+    /// <summary>The commit of the last release, 2.0.0.</summary>
+    private const string Baseline = "393362da";
 
     /// <summary>The published program to compare with, in place of the baseline's.</summary>
     public string? Beside { get; init; }

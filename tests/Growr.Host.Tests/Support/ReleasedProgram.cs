@@ -2,17 +2,20 @@ using System.Diagnostics;
 
 namespace Growr.Host.Tests.Support;
 
-/// <summary>The program of the last release, built from the history when it is first needed.</summary>
+/// <summary>The program of an earlier release, built from the history when it is first needed.</summary>
 internal static class ReleasedProgram
 {
-    /// <summary>Release 1.5.0.</summary>
-    private const string Commit = "4b9414611";
+    /// <summary>The commit of release 2.0.0.</summary>
+    public const string Last = "393362da9";
+
+    /// <summary>The commit of release 1.5.0, for what only that release stores or believes.</summary>
+    public const string LastOfVersion1 = "4b9414611";
 
     /// <returns>The path of the executable.</returns>
-    public static async Task<string> FindAsync()
+    public static async Task<string> FindAsync(string commit = Last)
     {
         RequiresAttribute.Check(Need.Build);
-        var start = new ProcessStartInfo("bash", [Path.Combine(Sources.Root, "tests/build-release"), Commit])
+        var start = new ProcessStartInfo("bash", [Path.Combine(Sources.Root, "tests/build-release"), commit])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -67,7 +67,7 @@ public sealed class FullStatusListTests : IAsyncDisposable
         string?[] expected = [Codes.VcRevoked, null, null, Codes.VcRevoked];
         await _verifier.StartAsync();
         Assert.Equal(expected, await VerifyAsync(await _verifier.OperatorAsync(), () => _verifier.Public, shown));
-        var program = await ReleasedProgram.FindAsync();
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1);
         await using var released = new NodeProcess(Path.Combine(_folder.Path, "verifier"),
             arguments => GrowrProcess.StartOf(program, _clock.Variables, arguments));
         await released.StartAsync();

@@ -28,7 +28,7 @@ public sealed class LostBooksTests
 
         Directory.Delete(Path.Combine(folder.Path, NodeFolder.CoresName), recursive: true);
 
-        Assert.Equal(["2000000"], ArchiveTests.Sql(folder, NodeFolder.JournalName, JournalRelease.Query));
+        Assert.Equal(["2001000"], ArchiveTests.Sql(folder, NodeFolder.JournalName, JournalRelease.Query));
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class ReleasedClusterTests(PostgresServer server) : IAsyncLifetime
         await branch.HandOverAsync(await branch.OrderPayoutAsync(loan));
 
         var stamp = _cluster.Sql("SELECT release FROM growr_node");
-        await RefusedAsync("busia", Present, "the member kisumu runs 1.5.0. Stop all members, then start them with");
+        await RefusedAsync("busia", Present, "the member kisumu runs 2.0.0. Stop all members, then start them with");
         Assert.Equal(stamp, _cluster.Sql("SELECT release FROM growr_node"));
         await branch.TransferAsync(loan, 500, "BEFORE");
 

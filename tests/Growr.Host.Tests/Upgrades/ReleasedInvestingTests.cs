@@ -20,7 +20,7 @@ using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>An investment from request to repayment, with the program of 1.5.0 on the other side.</summary>
+/// <summary>An investment from request to repayment, with the last release on the other side.</summary>
 [Slow, Requires(Need.Build)]
 public sealed class ReleasedInvestingTests : IAsyncLifetime
 {

@@ -55,7 +55,7 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
         Assert.Equal("DISBURSED 1000.00", await Branch.LoansAsync());
         Assert.Contains($"growr: From now on the data needs release {Releases.Format} or newer.", await StopAsync());
         await using (var refused = Run(_released, "data"))
-            (await refused.EndAsync()).Fails($"This is release 1.5.0, and the data needs {Releases.Format} or newer.");
+            (await refused.EndAsync()).Fails($"This is release 2.0.0, and the data needs {Releases.Format} or newer.");
 
         if (hasDatabase)
             _database = ["--database", await server.NewDatabaseAsync()];
@@ -68,7 +68,7 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
     public async Task An_organization_under_BASIC_takes_a_repayment_and_pays_out_on_the_day_of_the_upgrade(
         Staffing staffing)
     {
-        await StartAsync(_released, "data", staffing);
+        await StartAsync(await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1), "data", staffing);
         await Branch.FundAsync("BANK1");
         var running = await Branch.ApplyAsync();
         await Branch.ApproveAndSignAsync(running);
@@ -97,6 +97,7 @@ public sealed class ReleasedProgramTests(PostgresServer server) : IAsyncLifetime
     [Fact, Slow]
     public async Task The_upgrade_charges_a_lost_bounce_fee_and_withdraws_the_guarantee_of_an_erased_member()
     {
+        _released = await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1);
         _running = Run(_released, "data");
         var ready = await _running.JsonAsync();
         _branch = await Branch.OpenAsync(new($"{ready.GetProperty("http")}"), $"{ready.GetProperty("setupCode")}",

@@ -13,7 +13,7 @@ namespace Growr.Host.Tests.Upgrades;
 /// <summary>When the data is stamped with this release, and when it must stay as it is.</summary>
 public sealed class StampTests
 {
-    private const string Stamped = "2000000";
+    private const string Stamped = "2001000";
 
     [Fact]
     public void A_start_that_died_between_the_two_stamps_sets_the_second()
@@ -31,12 +31,12 @@ public sealed class StampTests
     public void Data_of_a_newer_release_is_refused_and_keeps_its_stamp()
     {
         using var folder = ReleasedDataTests.Unpacked("format-6/office");
-        Journal(folder, $"{JournalRelease.Query} = 2001000");
+        Journal(folder, $"{JournalRelease.Query} = 2002000");
         var before = File.ReadAllBytes(Path.Combine(folder.Path, NodeFolder.JournalName));
 
         var refused = Assert.Throws<UserError>(() => new NodeFolder(folder.Path));
 
-        Assert.Contains("the data needs 2.1.0 or newer. Install 2.1.0", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("the data needs 2.2.0 or newer. Install 2.2.0", refused.Message, StringComparison.Ordinal);
         Assert.Equal(before, File.ReadAllBytes(Path.Combine(folder.Path, NodeFolder.JournalName)));
     }
 

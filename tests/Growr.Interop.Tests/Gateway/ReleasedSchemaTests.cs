@@ -10,10 +10,10 @@ public sealed class ReleasedSchemaTests
     {
         await using var compare = JsProcess.Start(
             "breaking.mjs",
-            Path.Combine(Repository.Root, "tests/Growr.Interop.Tests/Golden/schema-1.5.0.graphql"),
+            Path.Combine(Repository.Root, "tests/Growr.Interop.Tests/Golden/schema-2.0.0.graphql"),
             Path.Combine(Repository.Root, "src/Growr.Web/Api/schema.graphql")
         );
-        string[] named = ["hasSafeguards", "BASIC", "enteredWrongly", "StatedPolicy"];
+        string[] named = [];
 
         var changes = (await compare.ReadAsync("compare", "the changes")).GetProperty("changes").EnumerateArray()
             .Select(change => $"{change.GetProperty("description")}");

@@ -7,7 +7,7 @@ public static class Releases
     public static Version First { get; } = new(1, 0, 0);
 
     /// <summary>This program.</summary>
-    public static Version Present { get; } = new(2, 0, 0);
+    public static Version Present { get; } = new(2, 1, 0);
 
     /// <summary>The stamp that this program gives its data.</summary>
     public static Version Format { get; } = FormatOf(Present);

@@ -21,7 +21,7 @@ public sealed class FollowedMoveTests
     public async Task A_fund_and_a_mirror_of_1_5_0_follow_and_a_waiting_step_reaches_the_new_host()
     {
         var clock = TimeProvider.System;
-        var program = await ReleasedProgram.FindAsync();
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1);
         using var folder = new TestFolder();
         await using var bucket = await TestBucket.OpenAsync();
         await using TestNode former = new(clock), next = new(clock);

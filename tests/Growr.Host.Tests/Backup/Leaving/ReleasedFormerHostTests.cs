@@ -21,7 +21,7 @@ public sealed class ReleasedFormerHostTests : IDisposable
     [Fact]
     public async Task What_the_former_host_signs_counts_under_1_5_0_and_no_longer_after_the_upgrade()
     {
-        _program = await ReleasedProgram.FindAsync();
+        _program = await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1);
         await using NodeProcess former = Node("former"), next = Node("next"), other = Node("other");
         await other.StartAsync();
         string[] joined = ["--join", $"127.0.0.1:{other.Port}", "--trust", other.Did];

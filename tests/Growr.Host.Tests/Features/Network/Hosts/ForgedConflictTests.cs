@@ -211,7 +211,7 @@ public sealed class ForgedConflictTests : TwoHosts
     [Fact, Requires(Need.Build)]
     public async Task Data_of_1_5_0_keeps_scores_and_conflicts_and_protects_an_earlier_move_also_at_a_reader_of_1_5_0()
     {
-        var program = await ReleasedProgram.FindAsync();
+        var program = await ReleasedProgram.FindAsync(ReleasedProgram.LastOfVersion1);
         var (witness, reader) = (await WitnessAsync(program), Node(program));
         var cheat = Reporting(new ScriptedLender("Cheat").Offers("p", "Hens"));
         New.Show(Moved, cheat);
