@@ -1,5 +1,6 @@
 // Runs an office on a released program, and writes its files into the folder of that release's format.
 //   node record.mjs PROGRAM [postgres | cluster]     with either word, the office keeps its data in PostgreSQL
+//   node record.mjs PROGRAM [postgres | cluster] --backups     runs a short story, and keeps each kind of backup
 // For a release before the last, SCHEMA names that commit's schema.graphql.
 import { execFileSync, spawn } from 'node:child_process';
 import { createHmac, randomBytes, randomUUID } from 'node:crypto';
@@ -11,11 +12,17 @@ import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 
-const tests = `${import.meta.dirname}/../..`, program = process.argv[2], storage = process.argv[3];
-const [release, minor] = `${execFileSync(program, ['--version'])}`.match(/^1\.(\d+)\.\d+/);
-const format = Number(minor) + 1, here = `${import.meta.dirname}/format-${format}`;
+const tests = `${import.meta.dirname}/../..`;
+const { positionals: [program, storage], values: { backups: isForBackups } } =
+  parseArgs({ allowPositionals: true, options: { backups: { type: 'boolean' } } });
+const [release] = `${execFileSync(program, ['--version'])}`.match(/^[\d.]+/);
+const format = ['1.0.0', '1.1.0', '1.2.0', '1.3.0', '1.4.0', '1.5.0', '2.0.0'].indexOf(release) + 1;
+if (!format) throw new Error(`Add ${release} to the releases of this script.`);
+const here = `${import.meta.dirname}/${isForBackups ? `backups/${release}-${storage ?? 'files'}` : `format-${format}`}`;
+const write = (name, value) => fs.writeFileSync(`${here}/${name}`, `${value}\n`);
 fs.mkdirSync(here, { recursive: true });
 const graphql = createRequire(`${tests}/peers/`)('graphql');
 const work = fs.mkdtempSync(`${tmpdir()}/growr-office-`), data = `${work}/office`, children = [];
@@ -36,7 +43,8 @@ const away = `http://127.0.0.1:${await listen(http.createServer((_, response) =>
 const smtp = `smtp://127.0.0.1:${await listen(net.createServer(socket => socket.end('421 away\r\n')))}`;
 const messaging = ['--sms', away, '--smtp', smtp, '--smtp-from', 'node@growr.example'];
 const network = format >= 4 ? ['--network', 'test', '--visit-every', '1'] : [];
-const backups = format >= 4 && !storage ? ['--backup-to', fs.mkdtempSync(`${work}/backups-`)] : [];
+const backups = format >= 4 && (isForBackups || !storage)
+  ? ['--backup-to', fs.mkdtempSync(`${work}/backups-`)] : [];
 async function simulate(script) {
   children.push(spawn('node', [`${tests}/peers/${script}`]));
   return new URL((await firstLine(children.at(-1))).split(' ').pop()).href;
@@ -52,10 +60,12 @@ const databasePort = (await freeHost()).split(':')[1], memberHost = await freeHo
 const database = `Host=127.0.0.1;Port=${databasePort};Username=growr;Database=growr`;
 const sharedKey = storage === 'cluster' ? ['--key-file', `${work}/shared.key`] : [];
 
+const find = (folder, path) =>
+  fs.readdirSync(folder).sort().map(name => `${folder}/${name}/${path}`).find(fs.existsSync);
 const nodes = [];
 let shift;
 const environment = () => ({
-  ...process.env, LD_PRELOAD: fs.globSync('/usr/lib/*/faketime/libfaketimeMT.so.1')[0], FAKETIME: `${shift}`,
+  ...process.env, LD_PRELOAD: find('/usr/lib', 'faketime/libfaketimeMT.so.1'), FAKETIME: `${shift}`,
   FAKETIME_DONT_FAKE_MONOTONIC: '1', FAKETIME_FORCE_MONOTONIC_FIX: '0',
 });
 async function run(folder, address, options) {
@@ -137,7 +147,7 @@ const waits = (workflow, query, approval, by = 'baraka') =>
 const invite = (by, name, values) => change(by, 'addMember', `member: { name: "${name}", ${values} }`, 'otp');
 
 // In January the office opens, takes capital in, and lends.
-const { setupCode } = await start('2026-01-26T08:00:00Z');
+const { setupCode } = await start('2026-01-26T08:00:00Z', ...isForBackups ? backups : []);
 await register('olive', 'registerOperator', `setupCode: "${setupCode}", name: "Olive"`);
 const organization = await change('olive', 'createOrganization', `organization: { name: "Ahero", country: "KE",
   legalName: "Ahero Growers", kind: COOPERATIVE, timeZone: "Africa/Nairobi", currency: "KES" }`, 'id');
@@ -171,13 +181,13 @@ const ofIntent = `intentId: "${(await ask('imani', '{ findByInvestor { edges { n
 const contract = `${ofIntent}, contractHash: "${await change('imani', 'acceptInvitation',
   `${ofIntent}, commitment: { amount: ${kes(80000)}, sourceId: "senior", investorAddress: "0123456789" }`, 'hash')}"`;
 await change('imani', 'signContract', `${contract}, ${password}`, 'id');
-await change('amina', 'countersignContract', contract, 'id');
+await change(format >= 7 ? 'baraka' : 'amina', 'countersignContract', contract, 'id');
 for (const source of ['"own"', `"senior", ${ofIntent}`])
   await change('amina', 'fund', `${ofProject}, funding: { sourceId: ${source}, amount: ${kes(80000)},
     proof: "${randomUUID()}", valueDate: "2026-01-26" }`, 'status');
 
 const phoneOf = number => `+25471100000${number}`;
-async function apply(number, offer = ofProject, amount = 6000) {
+async function apply(number, offer = ofProject, amount = 6000, duration = 3) {
   const name = `Member ${number}`, phone = `phone: "${phoneOf(number)}"`;
   tokens[name] = await change(null, 'registerBorrower',
     `${phone}, otp: "${await invite('amina', name, `type: BORROWER, ${phone}`)}", ${pin}`, 'accessToken');
@@ -186,7 +196,7 @@ async function apply(number, offer = ofProject, amount = 6000) {
     standing: "GOOD" } }`, 'id');
   const request = `requestId: "${await change(name, 'createPresentationRequest', offer, 'id')}"`;
   const [{ text }] = await change(name, 'createVCPresentation', request, 'presentations { text }');
-  return change(name, 'applyForLoan', `application: { ${offer}, amount: ${kes(amount)}, duration: 3,
+  return change(name, 'applyForLoan', `application: { ${offer}, amount: ${kes(amount)}, duration: ${duration},
     ${request}, payoutTo: { rail: MOBILE_MONEY, target: "${phoneOf(number)}" },
     presentations: [{ credentialId: "mem", text: "${text}" }] }`);
 }
@@ -198,7 +208,7 @@ async function sign(number, loan) {
   return change('amina', 'addDisbursement', `loanKey: "${loan}"`);
 }
 const loans = [];
-for (const number of [1, 2, 3, 4, 5]) {
+for (const number of isForBackups ? [1, 2] : [1, 2, 3, 4, 5]) {
   const loan = await apply(number);
   const payout = await sign(number, loan);
   await change('baraka', 'confirmDisbursement', `key: "${payout}", proof: "SLIP${number}"`);
@@ -206,13 +216,17 @@ for (const number of [1, 2, 3, 4, 5]) {
 }
 const repay = (loan, amount) =>
   change('amina', 'addRepayment', `loanKey: "${loan}", rail: BANK, amount: ${kes(amount)}, proof: "${randomUUID()}"`);
+if (isForBackups) {
+  await recordBackups();
+  process.exit();
+}
 await repay(loans[0], 2500);
 const secured = format >= 6 ? await lendAgainstSecurity() : undefined;
+const capped = format >= 7 ? await lendAboveCostCap() : undefined;
 await stop();
 
-const write = (name, value) => fs.writeFileSync(`${here}/${name}`, `${value}\n`);
 const at = '2026-03-05T08:15:00Z';
-const facts = { at, url, away, provider, wallets, organization, secrets, project, loans, secured };
+const facts = { at, url, away, provider, wallets, organization, secrets, project, loans, secured, capped };
 const exportPaths = ['loans', 'payments', 'funding', 'journal']
   .map(name => `/export/${name}.csv?from=2026-01-01&until=2026-01-31`);
 const download = async path =>
@@ -252,7 +266,9 @@ const settings = settingsOf({
   shortCode: '600999', consumerKey: 'sim-key', consumerSecret: 'sim-secret', passkey: 'sim-passkey',
   initiatorName: 'sim-initiator', securityCredential: 'sim-credential',
 });
-await change('amina', 'connectRail', `provider: "MPESA", url: "${provider}", ${settings}`, 'provider');
+const mpesa = await change('amina', 'connectRail', `provider: "MPESA", url: "${provider}", ${settings}`,
+  format >= 7 ? 'proposal { id }' : 'provider');
+if (format >= 7) await change('baraka', 'confirmRail', `provider: "MPESA", proposalId: "${mpesa.id}"`, 'provider');
 // A kept connection could end unnoticed while this script waits for a program.
 const control = (path, body) =>
   fetch(`${provider}sim/${path}`, { method: 'POST', body: JSON.stringify(body), headers: { connection: 'close' } });
@@ -264,6 +280,10 @@ if (format >= 4) {
   await proposeWithWallets();
   await proposeInFund();
   await register('ida', 'registerInvited', `otp: "${await invite('amina', 'Ida', `type: AUDITOR, ${email('ida')}`)}"`);
+}
+if (format >= 7) {
+  facts.lists = await importLists();
+  await addBranches();
 }
 await stop();
 
@@ -298,7 +318,8 @@ if (storage) {
   process.exit();
 }
 if (format >= 4) pack('fund', `${work}/fund`);
-for (const file of fs.globSync(`${here}/office.{backup,copy}*`)) fs.rmSync(file, { recursive: true });
+for (const name of fs.readdirSync(here).filter(name => /^office\.(backup|copy)/.test(name)))
+  fs.rmSync(`${here}/${name}`, { recursive: true });
 if (format >= 5) backUpByHand('office.copy', '--organization', organization);
 if (format >= 4) {
   fs.cpSync(backups[1], `${here}/office.backup`, { recursive: true });
@@ -350,6 +371,10 @@ if (format >= 6)
     ...['loanSecurity', 'collateral', 'timeline'].map(field => `${field}(loanKey: "${secured.loan}")`),
     `guaranteePaper(loanKey: "${secured.loan}", number: 1)`, 'creditCommittee', `minutes(${period})`, 'chargesOwed',
     `fileStatus(userId: "${secured.member}")`);
+if (format >= 7) {
+  await read('amina', ...['getSchedule', 'getPayoff', 'loanAgreement'].map(field => `${field}(key: "${capped.loan}")`),
+    'heldMoney', 'undividedTransfers', 'transfer(proof: "PAYROLL3", rail: BANK)', 'members(branch: 1)');
+}
 for (const path of exportPaths) answers.push(await download(path));
 // A client that lost its answer before the upgrade sends the same command again.
 for (const field of ['confirmMonthClosing', 'proposeMonthClosing', 'waiveCharges', 'reversePayment', 'proposeRefund',
@@ -393,7 +418,7 @@ function stopDatabase() {
 }
 
 function postgres(tool, ...options) {
-  const path = fs.globSync(`/usr/lib/postgresql/*/bin/${tool}`).sort()[0];
+  const path = find('/usr/lib/postgresql', `bin/${tool}`);
   const server = { PGDATA: 'data', PGHOST: '127.0.0.1', PGPORT: databasePort, PGUSER: 'growr', HOME: '.' };
   // pg_ctl compares the server's time of start with its own, so both have the shifted clock.
   const clock = Object.entries(environment()).filter(([name]) => /^(LD_PRELOAD|FAKETIME)/.test(name));
@@ -406,14 +431,18 @@ function pack(name, folder, entry = '.') {
   execFileSync('tar', ['-czf', `${here}/${name}.tar.gz`, '-C', folder, '--exclude=./cores', entry]);
 }
 
-function writeData(values) {
-  const name = storage ? 'postgres' : 'office';
-  const isCluster = storage === 'cluster' || undefined;
-  write(`${name}.json`, JSON.stringify({ ...values, isCluster }, null, 1));
+function writeBooks(name) {
   const audit = execFileSync(program, ['book', 'audit', '--data', data, '--json', ...sharedKey],
     { env: { ...process.env, GROWR_DATABASE: storage && database } });
   write(`${name}-books.json`,
     JSON.stringify(JSON.parse(audit).books, ['name', 'public', 'keyHex', 'length', 'treeHash'], 1));
+}
+
+function writeData(values) {
+  const name = storage ? 'postgres' : 'office';
+  const isCluster = storage === 'cluster' || undefined;
+  write(`${name}.json`, JSON.stringify({ ...values, isCluster }, null, 1));
+  writeBooks(name);
   if (isCluster) pack(name, work, './shared.key');
   else pack(name, data);
   if (!storage) return;
@@ -429,8 +458,9 @@ async function lendAgainstSecurity() {
       charges: [{ kind: INSURANCE, rate: "1" }, { kind: TAX, fixed: ${kes(50)} }] }`)}"`;
   await change('amina', 'fund', `${offer}, funding: { sourceId: "own", amount: ${kes(50000)},
     proof: "${randomUUID()}", valueDate: "2026-01-26" }`, 'status');
+  const voter = async name => `{ userId: "${await idOf(name)}" ${format >= 7 ? 'isNoBorrower: true' : ''} }`;
   await change('amina', 'setCreditCommittee', `committee: { tiers: [{ from: ${kes(20000)}, votes: 2 }],
-    voters: [{ userId: "${await idOf('amina')}" }, { userId: "${await idOf('baraka')}" }] }`, '');
+    voters: [${await voter('amina')}, ${await voter('baraka')}] }`, '');
   const loan = await apply(7, offer, 20000), ofLoan = `loanKey: "${loan}"`, member = await idOf('Member 7');
 
   await change('amina', 'setFileRules', 'rules: { areKept: true, retentionYears: 5 }', 'areKept');
@@ -456,6 +486,51 @@ async function lendAgainstSecurity() {
     `key: "${loan}", payment: "${payment}", reason: "No funds"`, 'proposal { number }');
   await change('baraka', 'confirmLoanChange', `key: "${loan}", proposal: ${fee.number}`);
   return { loan, member, photo: photo.id };
+}
+
+// The rate asks for 18,000 of interest, and the default cap on costs leaves 10,000. The project stays open.
+async function lendAboveCostCap() {
+  const project = await openProject('Traders', 'loanTerms: { type: FLAT, interestRate: "120" }');
+  const offer = `projectKey: "${project}"`;
+  await change('amina', 'fund', `${offer}, funding: { sourceId: "own", amount: ${kes(30000)},
+    proof: "${randomUUID()}", valueDate: "2026-01-26" }`, 'status');
+  const loan = await apply(8, offer, 10000, 18);
+  await change('baraka', 'confirmDisbursement', `key: "${await sign(8, loan)}", proof: "SLIP8"`);
+  return { project, loan };
+}
+
+// Of three imported members, one has a loan, one has only held money, and one is erased.
+async function importLists() {
+  async function store(admins, path, file, more) {
+    let answer;
+    for (const by of admins) answer = await upload(by, { path, form: { file, dryRun: 'false', ...more } });
+    if (answer.errors || answer.code) throw new Error(`${path}: ${JSON.stringify(answer)}`);
+  }
+  const members = 'Member number,Name,Phone\nM101,Akinyi Odhiambo,0711000101\nM102,Kiprono Bett,0711000102\n'
+    + 'M103,Nafula Wekesa,0711000103\n';
+  await store(['amina'], '/imports/members', members);
+  const [erased] = await nodesOf('amina', 'members(search: "Nafula")', 'id');
+  await change('amina', 'eraseUser', `userId: "${erased.id}"`, 'userId');
+  await store(['amina', 'baraka'], '/imports/loans',
+    'Member number,Loan number,Loan amount,Date issued,Term,Interest rate,Principal balance,Next due date\n'
+    + 'M101,L77,12000,2025-09-25,12,24,7400,2026-03-25\n', { projectKey: project, on: '2026-03-05' });
+  await store(['amina', 'baraka'], '/imports/repayments',
+    'Member number,Name,Amount\nM101,Akinyi Odhiambo,1000\nM102,Kiprono Bett,800\n',
+    { proof: 'PAYROLL3', valueDate: '2026-03-05', transferTotal: '2500' });
+  await change('amina', 'correctTransferTotal', `rail: BANK, proof: "PAYROLL3", transferTotal: ${kes(2100)}`, '');
+  const held = await change('amina', 'proposeManualEntry', `kind: HELD, heldFor: UNKNOWN_PAYER, account: BANK,
+    amount: ${kes(450)}, reference: "UNKNOWN1", valueDate: "2026-03-05"`);
+  await change('baraka', 'confirmCashEntry', `id: "${held}"`);
+  return { members, erased: erased.id };
+}
+
+// January is closed by now, and its exports gain a column.
+async function addBranches() {
+  const exports = [];
+  for (const path of exportPaths) exports.push(JSON.stringify(await download(path)));
+  write(`${storage ? 'postgres' : 'office'}-before-branches.jsonl`, exports.join('\n'));
+  for (const name of ['Ahero', 'Awasi']) await change('amina', 'saveBranch', `name: "${name}"`, 'id');
+  await change('amina', 'assignBranch', `branch: 1, userIds: ["${await idOf('Member 6')}"]`, '');
 }
 
 // One sheet is booked. The next is above the agent's limit of cash and waits, as does a manual entry.
@@ -533,7 +608,8 @@ async function proposeInFund() {
   await until(async () => await seen('status') === 'INVITED');
   await change('ines', 'acceptRemoteInvitation',
     `${id}, commitment: { amount: ${kes(5000)}, sourceId: "senior", investorAddress: "7788 0012" }`, 'id');
-  const signing = `${id}, contractHash: "${await seen('contractHash')}", ${password}`;
+  const signing = `${id}, contractHash: "${await seen('contractHash')}", ${password}
+    ${format >= 7 ? 'waitsForBackup: false' : ''}`;
   await change('ines', 'signRemoteContract', signing, 'id');
   waits('fund', `{ remoteIntent(${id}) { proposal { action by } } }`,
     { query: mutation('signRemoteContract', signing, 'waitingStep proposal { by }') }, 'joost');
@@ -541,8 +617,8 @@ async function proposeInFund() {
 
 // Under BASIC, one admin would decide these alone.
 async function proposeUnderStrict() {
-  if (format >= 6) await updateOrganization('hasSafeguards: true');
-  await updateOrganization('approvalPolicy: STRICT');
+  if (format === 6) await updateOrganization('hasSafeguards: true');
+  if (format < 7) await updateOrganization('approvalPolicy: STRICT');
   const table = 'table: { suspendFromDays: 45, classes: [{ class: PERFORMING, fromDays: 0, rate: "2" }] }';
   await change('amina', 'setProvisionTable', table, 'suspendFromDays');
   waits('provisions', '{ provisionProposal { proposedBy table { suspendFromDays } } }',
@@ -583,8 +659,55 @@ async function backUpAgain() {
 }
 
 function backUpByHand(name, ...options) {
-  execFileSync(program, ['backup', '--data', data, '--to', `${here}/${name}`, ...options],
-    { env: { ...environment(), GROWR_BACKUP_PASSPHRASE: 'four random words here' } });
+  execFileSync(program, ['backup', '--data', data, '--to', `${here}/${name}`, ...sharedKey, ...options], {
+    env: { ...environment(), GROWR_DATABASE: storage && database, GROWR_BACKUP_PASSPHRASE: 'four random words here' },
+  });
+}
+
+// Each backup ends with the same repayment. Of the automatic ones from release 1.4.0, only the differential has it.
+async function recordBackups() {
+  for (const file of fs.readdirSync(here)) fs.rmSync(`${here}/${file}`, { recursive: true });
+  await change('amina', 'createWebhook', `url: "${away}", topics: [PAYMENTS]`, 'secret');
+  const earlyKey = format >= 5 ? await backUp() : undefined;
+  await repay(loans[0], 2500);
+  const copyKey = format >= 5 ? await sendCopy() : undefined;
+  await pause(4000);
+  if (earlyKey) await backUpAgain();
+  const recoveryKey = format === 4 ? await backUp() : earlyKey;
+  await stop();
+  if (recoveryKey) fs.cpSync(backups[1], `${here}/automatic`, { recursive: true });
+  backUpByHand('by-hand');
+  if (copyKey) backUpByHand('copy-by-hand', '--organization', organization);
+  const facts = { at: '2026-01-26T09:00:00Z', url, organization, secrets, loans, recoveryKey, copyKey };
+  write('office.json', JSON.stringify(facts, null, 1));
+  writeBooks('office');
+}
+
+async function sendCopy() {
+  const { recipient, secret } = await ask('amina', '{ newRecoveryKey { recipient secret } }');
+  const bucket = await serveBucket(`${here}/automatic-copy`);
+  for (const by of ['amina', 'baraka'])
+    await change(by, 'setOrganizationBackup',
+      `recipient: "${recipient}", bucket: "${bucket}", accessKey: "access", secretKey: "secret"`, 'isDue');
+  const status = `{ backups(organizationId: "${organization}") { lastGoodAt } }`;
+  await until(async () => (await ask('amina', status)).lastGoodAt);
+  return secret;
+}
+
+// Answers the few requests of S3 that a node needs to store a copy, and keeps the files in a folder.
+async function serveBucket(folder) {
+  fs.mkdirSync(folder);
+  const entries = () => fs.readdirSync(folder)
+    .map(name => `<Contents><Key>${name}</Key><Size>${fs.statSync(`${folder}/${name}`).size}</Size></Contents>`);
+  const port = await listen(http.createServer(async (request, response) => {
+    const name = new URL(request.url, away).pathname.split('/')[2];
+    const file = `${folder}/${name}`;
+    if (!name) return response.end(`<ListBucketResult>${entries().join('')}</ListBucketResult>`);
+    if (request.method === 'PUT') fs.writeFileSync(file, Buffer.concat(await request.toArray()));
+    if (request.method === 'DELETE') fs.rmSync(file, { force: true });
+    response.end(request.method === 'GET' ? fs.readFileSync(file) : undefined);
+  }));
+  return `http://127.0.0.1:${port}/copies`;
 }
 
 // Approves each proposal, and puts the office's folder back. The office is off the network, so the fund's step waits.
