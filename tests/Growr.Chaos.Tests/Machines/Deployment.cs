@@ -91,7 +91,7 @@ internal sealed class Deployment(MachineRoom room, string publicUrl, string logs
         GROWR_PUBLIC_URL={publicUrl}
         GROWR_HTTP_PROXY={room.Hub.Address}
         GROWR_HTTP_RATE=0
-        GROWR_REQUIRE_BACKUPS=false
+        GROWR_BACKUP_TO=/mnt/backup/growr
         GROWR_SMS={SmsInbox.Url}
         GROWR_ASK_LOOPBACK=true
         GROWR_SHARE_FULL_BOOKS=true

@@ -19,6 +19,8 @@ public sealed class BackupPlaceTests
         using var folder = new TestFolder();
         var settings = DeployFile.Unanswered(file).Where(one => one.Key.Contains("BACKUP")).ToDictionary();
         Assert.DoesNotContain("GROWR_BACKUP_TO", settings.Keys);
+        // Every example has a public URL, which some make from the name of the host.
+        settings["GROWR_PUBLIC_URL"] = "https://loans.example.org";
 
         await using var growr = GrowrProcess.StartWith(settings, ["run", "--data", folder.Path, .. Loopback]);
 
@@ -26,7 +28,7 @@ public sealed class BackupPlaceTests
     }
 
     [Fact]
-    public async Task A_node_without_a_place_says_so_at_its_start()
+    public async Task A_trial_without_a_place_says_so_at_its_start()
     {
         using var folder = new TestFolder();
         await using var growr = GrowrProcess.Start(["run", "--data", folder.Path, .. Loopback]);

@@ -13,7 +13,8 @@ internal sealed class BackupOptions
     private readonly Option<string?> _to = new("--backup-to")
     {
         Description = "Make encrypted backups in this folder, or in the S3 bucket https://HOST/BUCKET with the keys in "
-            + $"{PlaceArgument.AccessKeyVariable} and {PlaceArgument.SecretKeyVariable}.",
+            + $"{PlaceArgument.AccessKeyVariable} and {PlaceArgument.SecretKeyVariable}. A node that other machines "
+            + "can use does not start without it.",
         HelpName = "DIR_OR_URL",
     };
     private readonly Option<string?> _every = new("--backup-every")
@@ -31,22 +32,21 @@ internal sealed class BackupOptions
         Description = "With --backup-to: resolve the alert with this ID from the log, as the page Backups does.",
         HelpName = "ID",
     };
-    private readonly Option<bool> _required = new("--require-backups")
-    {
-        Description = "Refuse to start without --backup-to.",
-    };
+    // Command lines that were written for release 2.0.0 have it.
+    private readonly Option<bool> _required = new("--require-backups") { Hidden = true };
 
     private Option<string?>[] All => [_to, _every, _recipient, _resolved];
 
     public void AddTo(Command command) => Array.ForEach<Option>([.. All, _required], command.Options.Add);
 
     /// <summary>It does not contact the place, because a node must start while its backups fail.</summary>
-    /// <exception cref="UserError">An option is wrong.</exception>
-    public BackupSettings Read(ParseResult arguments, string dataFolder)
+    /// <exception cref="UserError">An option is wrong, or a public node has no place.</exception>
+    public BackupSettings Read(ParseResult arguments, string dataFolder, bool isPublic)
     {
-        if (arguments.GetValue(_required) && arguments.GetValue(_to) is null)
-            throw Wrong("This node has no place for its backups. Name a folder on another disk, or a bucket, with "
-                + "--backup-to or GROWR_BACKUP_TO.");
+        var needsPlace = isPublic || arguments.GetValue(_required);
+        if (needsPlace && arguments.GetValue(_to) is null)
+            throw Wrong("A node that other machines can use does not start without backups. Name a folder on another "
+                + "disk, or a bucket, with --backup-to or GROWR_BACKUP_TO.");
         if (arguments.GetValue(_to) is not { } to)
             return Array.Find(All, option => arguments.GetValue(option) is not null) is { } alone
                 ? throw Wrong($"{alone.Name} needs --backup-to. Add it.")

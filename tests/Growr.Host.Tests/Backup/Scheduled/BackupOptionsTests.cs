@@ -11,6 +11,7 @@ public sealed class BackupOptionsTests
 {
     [Theory]
     [InlineData("--backup-every 1h", "needs --backup-to")]
+    [InlineData("--require-backups", "does not start without backups")]
     [InlineData("--backup-to data", "inside the data folder")]
     [InlineData("--backup-to data/..old", "inside the data folder")]
     [InlineData("--backup-to disk --backup-every 60", "from 1m to 7d")]
@@ -25,6 +26,7 @@ public sealed class BackupOptionsTests
         Assert.Contains(said, Assert.Throws<UserError>(() => Read(typed)).Message);
 
     [Theory, InlineData("", 60), InlineData("--backup-every 15m", 15), InlineData("--backup-every 2d", 2_880)]
+    [InlineData("--require-backups", 60)]
     public void The_interval_is_an_hour_by_default(string typed, int minutes) =>
         Assert.Equal(minutes, Read($"--backup-to data-backups {typed}").Every.TotalMinutes);
 
@@ -39,6 +41,6 @@ public sealed class BackupOptionsTests
     {
         var (command, options) = (new Command("run"), new BackupOptions());
         options.AddTo(command);
-        return options.Read(command.Parse(typed), "data");
+        return options.Read(command.Parse(typed), "data", isPublic: false);
     }
 }

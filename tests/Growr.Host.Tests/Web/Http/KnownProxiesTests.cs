@@ -72,7 +72,8 @@ public sealed class KnownProxiesTests
                 ip link set lo up
                 ip address add 10.73.49.2/32 dev lo
                 ip address add 10.73.50.2/32 dev lo
-                "$program" run --data data --listen 127.0.0.1:0 --http 0.0.0.0:8080 --http-proxy 10.73.49.0/24 >said 2>&1 &
+                "$program" run --data data --listen 127.0.0.1:0 --http 0.0.0.0:8080 --http-proxy 10.73.49.0/24 \
+                  --backup-to backups >said 2>&1 &
                 trap 'kill -TERM $!; wait' EXIT
                 until curl -sf http://127.0.0.1:8080/health/ready; do kill -0 $! || { cat said; exit 1; }; sleep 0.2; done
                 curl -sf --interface 10.73.49.2 http://10.73.49.2:8080/health/live
