@@ -62,7 +62,11 @@ public sealed class NodeFolder : IDisposable
         string? keyFile = null, bool mayUpgrade = true, bool needsAccounts = false)
     {
         Path = System.IO.Path.GetFullPath(path);
-        try { PrivateFolder.Create(Path); }
+        try
+        {
+            PrivateFolder.Create(Path);
+            PrivateFolder.Protect(Path);
+        }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new UserError($"{Path} cannot be used as data folder: {fault.Message} Choose a folder that you can "

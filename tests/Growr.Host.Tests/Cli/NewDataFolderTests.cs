@@ -5,7 +5,7 @@ using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Cli;
 
-/// <summary>Other users of the machine cannot enter a data folder that Growr has made.</summary>
+/// <summary>Other users of the machine cannot read what Growr stores.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class NewDataFolderTests : IDisposable
 {
@@ -37,6 +37,48 @@ public sealed class NewDataFolderTests : IDisposable
         var below = FolderFlush.Make(Path.Combine(Data, "restored"));
 
         Assert.Equal(OwnerOnly, File.GetUnixFileMode(below));
+    }
+
+    [Fact]
+    public void Every_start_makes_an_existing_one_private()
+    {
+        Directory.CreateDirectory(Data, OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherExecute);
+
+        new NodeFolder(Data).Dispose();
+
+        Assert.Equal(OwnerOnly, File.GetUnixFileMode(Data));
+    }
+
+    [Fact, Requires(Need.Root)]
+    public void Root_does_not_close_a_folder_that_all_users_share()
+    {
+        var shared = OwnerOnly | UnixFileMode.OtherWrite | UnixFileMode.StickyBit;
+        File.SetUnixFileMode(_folder.Path, shared);
+
+        var refused = Assert.Throws<UserError>(() => new NodeFolder(_folder.Path));
+
+        Assert.Contains("All users share it", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(shared, File.GetUnixFileMode(_folder.Path));
+    }
+
+    [Fact, Requires(Need.Root)]
+    public async Task In_a_folder_of_another_user_old_and_new_files_are_private()
+    {
+        // Without this capability, root cannot change the rights of another user's folder.
+        const string Script = """
+            umask 022
+            mkdir -p data/documents data/lost+found && touch data/journal.db && chown nobody data data/lost+found
+            mkfifo said
+            setpriv --bounding-set -fowner "$growr" run --data data --listen 127.0.0.1:0 --json >said &
+            { read -r; kill $!; cat >/dev/null; } <said
+            wait $!
+            find data -perm /077 | sort
+            """;
+
+        var open = await Bash.RunAsync(
+            Script, _folder.Path, ("growr", Path.Combine(AppContext.BaseDirectory, "growr")));
+
+        Assert.Equal("data\ndata/lost+found", open.Trim());
     }
 
     public void Dispose() => _folder.Dispose();
