@@ -39,7 +39,8 @@ public static class BookCommand
         var follow = new Command("follow",
             "Print a book's entries, then new ones as they are written, until stopped.") { key, prefix, limit, json };
         follow.SetAction((arguments, stop) => WithBookAsync(arguments, (book, print) =>
-            FollowAsync(book, arguments.GetValue(prefix)!, arguments.GetValue(limit), print, stop), stop));
+            FollowAsync(book, arguments.GetValue(prefix)!, arguments.GetValue(limit), print, stop), stop,
+            runsUntilStopped: arguments.GetValue(limit) is null));
         foreach (var command in (Command[])[read, verify, follow])
         {
             source.AddTo(command);
@@ -52,7 +53,8 @@ public static class BookCommand
             AcceptLossCommand.Build(output, errors),
         };
 
-        async Task<int> WithBookAsync(ParseResult arguments, Func<BookContent, Output, Task<int>> use, CancellationToken stop, bool isSparse = false)
+        async Task<int> WithBookAsync(ParseResult arguments, Func<BookContent, Output, Task<int>> use,
+            CancellationToken stop, bool isSparse = false, bool runsUntilStopped = false)
         {
             try
             {
@@ -66,6 +68,7 @@ public static class BookCommand
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
+                if (runsUntilStopped) return 0;
                 throw new UserError("stopped before the whole book was fetched, so it was not checked.",
                     UserError.Stopped);
             }
@@ -133,8 +136,7 @@ public static class BookCommand
         TimeSpan? patience = book.Patience;
         while (left > 0)
         {
-            try { await book.CatchUpAsync(patience, print.Progress, stop); }
-            catch (OperationCanceledException) { return 0; }        // stopped by the person who started it
+            await book.CatchUpAsync(patience, print.Progress, stop);
             patience = null;
             var length = seen == 0 ? book.Core.Head.LengthBlocks : Math.Max(seen, book.Core.ContiguousLengthBlocks);
             var news = seen == 0

@@ -17,12 +17,16 @@ using Npgsql;
 
 namespace Growr.Host.Cli;
 
-/// <summary>The program's commands. Exit codes: 0 done, 1 failed, 2 not understood; errors are one line on stderr.</summary>
+/// <summary>
+/// The program's commands. Exit codes: 0 done, 1 failed, 2 not understood, 130 or 143 stopped before the end. Errors
+/// are one line on stderr.
+/// </summary>
 public static class CommandLine
 {
     public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
     {
         var log = new NodeLog(errors);
+        using var signal = new StopSignal();
         try
         {
             var parsed = Root(output, errors).Parse(args);
@@ -39,23 +43,22 @@ public static class CommandLine
                 return UserError.Usage;
             }
             PlatformCheck.Require(parsed, OperatingSystem.IsWindows());
-            // The library waits after a signal only for an action that has returned its task.
-            if (parsed.Action is AsynchronousCommandLineAction action)
-                parsed.CommandResult.Command.SetAction((arguments, stop) =>
-                    Task.Run(() => action.InvokeAsync(arguments, stop), CancellationToken.None));
-            // Ctrl-C and SIGTERM cancel the token; a command drains and ends by itself.
-            return await parsed.InvokeAsync(new InvocationConfiguration
+            var configuration = new InvocationConfiguration
             {
                 Output = output,
                 Error = errors,
                 EnableDefaultExceptionHandler = false,
-                ProcessTerminationTimeout = DrainTimeMax,
-            });
+                ProcessTerminationTimeout = null,
+            };
+            // A command that takes no token is ended by the signal itself.
+            return parsed.Action is AsynchronousCommandLineAction
+                ? await signal.RunAsync(stop => parsed.InvokeAsync(configuration, stop))
+                : await parsed.InvokeAsync(configuration);
         }
         catch (UserError error)
         {
             log.LogError("{Reason}", error.Message);
-            return error.ExitCode;
+            return error.ExitCode == UserError.Stopped ? signal.ExitCode : error.ExitCode;
         }
         catch (Exception fault) when ((fault as NpgsqlException ?? (fault as StorageException)?.InnerException)
             is NpgsqlException cause && StorageFaults.Of(cause) is not null)
@@ -127,6 +130,4 @@ public static class CommandLine
             UssdCommand.Build(output),
             SmsCommand.Build(output),
         };
-
-    private static readonly TimeSpan DrainTimeMax = TimeSpan.FromSeconds(30);
 }

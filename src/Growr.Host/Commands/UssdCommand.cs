@@ -37,6 +37,7 @@ public static class UssdCommand
                 using var http = OperatorHttp.To(node, AnswerTimeMax);
                 var session = $"growr_{RandomNumberGenerator.GetHexString(32, lowercase: true)}";
                 await DialAsync(new Call(http, node, session, number), output, stop);
+                stop.ThrowIfCancellationRequested();
                 return 0;
             }
         );

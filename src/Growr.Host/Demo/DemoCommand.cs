@@ -55,8 +55,8 @@ public static class DemoCommand
             if (arguments.GetValue(network))
             {
                 RequireNone(arguments, command.Options.Except([json, serve, network]));
-                return await InFolderAsync(
-                    null, print, folder => NetworkDemo.TellAsync(folder, arguments.GetValue(serve), print, stop));
+                return await InFolderAsync(null, arguments.GetValue(serve), print,
+                    folder => NetworkDemo.TellAsync(folder, arguments.GetValue(serve), print, stop));
             }
             var discovery = await swarm.ReadAsync(arguments, print.Progress, stop);
             var (isServed, at) = (arguments.GetValue(serve), arguments.GetValue(http));
@@ -78,7 +78,7 @@ public static class DemoCommand
         if (folder is not null) RequireNobodyElse(folder);
         print.Progress("This demo shows the loans of an invented cooperative, from the first application to the last "
             + $"repayment. It takes about {(pages is null ? "ten" : "twenty")} seconds.");
-        return await InFolderAsync(folder, print, data => TellAsync(
+        return await InFolderAsync(folder, isServed: pages is not null, print, data => TellAsync(
             new() { DataFolder = data, Discovery = discovery, Database = database, Http = pages, SendsAgain = true },
             folder is not null, print, stop));
     }
@@ -90,7 +90,7 @@ public static class DemoCommand
     }
 
     /// <summary>Without a folder, the story gets one that is removed at its end.</summary>
-    private static async Task<int> InFolderAsync(string? folder, Output print, Func<string, Task> tell)
+    private static async Task<int> InFolderAsync(string? folder, bool isServed, Output print, Func<string, Task> tell)
     {
         var scratch = folder is null ? Directory.CreateTempSubdirectory("growr-demo-") : null;
         try
@@ -98,7 +98,7 @@ public static class DemoCommand
             await tell(folder ?? scratch!.FullName);
             return 0;
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (isServed)
         {
             print.Progress("Stopped before the end of the demo.");
             return 0;

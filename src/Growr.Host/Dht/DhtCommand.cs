@@ -45,7 +45,7 @@ public static class DhtCommand
             listen, address, relay, keys, json,
         };
         bootstrap.AddTo(command);
-        command.SetAction(async (arguments, stop) =>
+        command.SetAction(StopSignal.Ends(async (arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
             var at = Arguments.Datagrams(arguments.GetValue(listen)!);
@@ -61,7 +61,7 @@ public static class DhtCommand
             var others = await bootstrap.ReadAsync(arguments, print.Progress, stop);
             using var store = OpenKeys(folder);
             return await RunAsync(at, reached, others, arguments.GetValue(relay) ? store.Writer("relay").KeyPair : null, print, stop);
-        });
+        }));
         return new Command("dht",
             "Run nodes of the DHT, in which nodes find each other's books.") { command };
     }

@@ -97,7 +97,7 @@ public static class RunCommand
         membersTls.AddTo(command);
         keysDatabase.AddTo(command);
         command.Options.Add(shareFull);
-        command.SetAction(async (arguments, stop) =>
+        command.SetAction(StopSignal.Ends(async (arguments, stop) =>
         {
             var log = LogFormat.Open(arguments, errors);
             var print = new Output(output, errors, arguments.GetValue(json)) { Log = log.IsJson ? log : null };
@@ -118,6 +118,7 @@ public static class RunCommand
                 return await RunAsync(drill.With(offered).With(UssdSettings.None), metricsAt: null, print, stop);
             }
             var member = cluster.Read(arguments, database.Read(arguments), at);
+            var isPublic = NodeReach.IsPublic(arguments.GetValue(publicUrl)!, at, offered);
             var posts = delivery.Read(arguments);
             foreach (var warning in SmsOptions.Warnings(posts.Sms, arguments.GetValue(publicUrl)!))
                 log.LogWarning("{Advice}", warning);
@@ -147,7 +148,7 @@ public static class RunCommand
                     Log = log,
                 }
                 .With(offered)
-                .With(backups.Read(arguments, arguments.GetValue(data)!))
+                .With(backups.Read(arguments, arguments.GetValue(data)!, isPublic))
                 .With(ExplorerOption.Read(arguments))
                 .With(bitcoin.Read(arguments)).With(bitcoin.ReadLightning(arguments))
                 .With(rootstock.Read(arguments))
@@ -158,7 +159,7 @@ public static class RunCommand
                 .With(ussd.Read(arguments, at is not null))),
                 metrics.Read(arguments),
                 print, stop);
-        });
+        }));
         return command;
     }
 

@@ -3,8 +3,8 @@ namespace Growr.Node.Running;
 /// <summary>Something the person at the terminal can mend: one line that says what happened and what to do.</summary>
 public sealed class UserError(string message, int exitCode = UserError.Failure) : Exception(message)
 {
-    /// <summary>The person at the terminal ended the command with Ctrl-C, which is no failure.</summary>
-    public const int Stopped = 0;
+    /// <summary>A signal ended the command before its work was done. For SIGTERM, it becomes 143.</summary>
+    public const int Stopped = 130;
 
     /// <summary>The command did not succeed.</summary>
     public const int Failure = 1;

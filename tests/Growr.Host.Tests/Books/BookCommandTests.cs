@@ -93,16 +93,22 @@ public sealed class BookCommandTests(ServedStory story)
     }
 
     [Theory]
-    [InlineData("read")]
-    [InlineData("verify")]
-    public async Task What_is_stopped_at_Ctrl_C_says_so_and_ends_with_0(string command)
+    [InlineData("read", "INT", 130)]
+    [InlineData("verify", "INT", 130)]
+    [InlineData("verify", "TERM", 143)]
+    [InlineData("follow --limit 5", "TERM", 143)]
+    public async Task What_is_stopped_before_its_end_says_so_and_does_not_report_success(
+        string command, string signal, int exitCode)
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
-        await using var growr = GrowrProcess.Start("book", command, story.Book("projects", isPublic: true).GetProperty("key").GetString()!, "--peer", $"{silent.LocalEndpoint}", "--patience", "600");
+        var key = story.Book("projects", isPublic: true).GetProperty("key").GetString()!;
+        await using var growr = GrowrProcess.Start(
+            ["book", .. command.Split(' '), key, "--peer", $"{silent.LocalEndpoint}", "--patience", "600"]);
         using var peer = await silent.AcceptTcpClientAsync();
-        await growr.SignalAsync("INT");
-        Assert.Contains("stopped before the whole book was fetched", (await growr.EndAsync()).Error(exitCode: 0), StringComparison.Ordinal);
+        await growr.SignalAsync(signal);
+        var ended = await growr.EndAsync();
+        Assert.Contains("stopped before the whole book was fetched", ended.Error(exitCode), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -7,7 +7,7 @@ namespace Growr.Host.Tests.Demo;
 public sealed class ScratchTests
 {
     [Theory, InlineData("Starting a node"), InlineData("opens a project")]
-    public async Task A_demo_that_is_stopped_in_the_middle_ends_with_0_and_leaves_nothing_behind(string said)
+    public async Task A_demo_that_is_stopped_in_the_middle_ends_with_130_and_leaves_nothing_behind(string said)
     {
         using var temp = new TestFolder();
         await using var demo = GrowrProcess.StartIn(temp.Path, "demo");
@@ -15,8 +15,8 @@ public sealed class ScratchTests
         Assert.NotEmpty(Directory.GetDirectories(temp.Path, "growr-demo-*"));
         await demo.SignalAsync("INT");
         var ended = await demo.EndAsync();
-        Assert.Equal(0, ended.ExitCode);
-        Assert.Contains("Stopped before the end of the demo.", ended.Errors);
+        Assert.Equal(130, ended.ExitCode);
+        Assert.Contains("stopped before it had finished", ended.Errors[^1], StringComparison.Ordinal);
         // The runtime's own debugging pipe aside.
         Assert.DoesNotContain(Directory.GetFileSystemEntries(temp.Path), entry => !Path.GetFileName(entry).StartsWith("clr-", StringComparison.Ordinal)
             && !Path.GetFileName(entry).StartsWith("dotnet-", StringComparison.Ordinal));

@@ -48,7 +48,7 @@ internal sealed class NodeRestore(
             RequireEmpty(into);
             var note = ArchiveCheck.Open(backup, keys, progress, acceptsDamage);
             isBegun = true;
-            FolderFlush.Make(into.Folder);
+            PrivateFolder.Protect(FolderFlush.Make(into.Folder));
             PrivateFile.Write(into, new(NodeFolder.RestoreMark, []));
             FolderFlush.Flush(into.Folder);
             var restore = new NodeRestore(features, backup, keys, progress, acceptsDamage);
@@ -161,7 +161,7 @@ internal sealed class NodeRestore(
 
     public static UserError? Explained(Exception fault) => fault switch
     {
-        OperationCanceledException => new("Nothing was restored, because the command was stopped."),
+        OperationCanceledException => new("Nothing was restored, because the command was stopped.", UserError.Stopped),
         NpgsqlException refused => DatabaseClaim.Unusable(refused),
         IOException or UnauthorizedAccessException or SqliteException => new(
             $"Nothing was restored: {fault.Message.TrimEnd('.')}. Free space, or choose another folder with --data."),

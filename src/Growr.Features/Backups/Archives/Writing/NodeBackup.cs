@@ -50,7 +50,7 @@ internal static class NodeBackup
         }
         catch (OperationCanceledException)
         {
-            throw new UserError("There is no new backup, because the command was stopped.");
+            throw new UserError("There is no new backup, because the command was stopped.", UserError.Stopped);
         }
         finally { PrivateFile.RemoveFolder(draft); }
     }
