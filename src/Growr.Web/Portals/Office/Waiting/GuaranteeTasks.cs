@@ -40,9 +40,10 @@ internal sealed class GuaranteeTasks : IFeature
             foreach (var given in all.Take(InboxItems.KindMax))
                 inbox.Add(TitleOf(T, task, given), $"office/loans/{given.LoanKey}");
         }
-        foreach (var pledge in (await inbox.Visit.AskAsync(new ListPledges())).Take(InboxItems.KindMax))
-            if (pledge.AwaitsConfirmation)
-                inbox.Add(T["Confirm the pledge with {0}", pledge.Name], $"office/groups/{pledge.GroupId}");
+        var pledges = (await inbox.Visit.AskAsync(new ListPledges())).Where(one => one.AwaitsConfirmation).ToList();
+        inbox.HasMore |= pledges.Count > InboxItems.KindMax;
+        foreach (var pledge in pledges.Take(InboxItems.KindMax))
+            inbox.Add(T["Confirm the pledge with {0}", pledge.Name], $"office/groups/{pledge.GroupId}");
     }
 
     private static string TitleOf(Words T, GuaranteeTask task, GuaranteeShown given)
