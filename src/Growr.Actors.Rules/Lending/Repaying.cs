@@ -101,6 +101,8 @@ internal static class Repaying
             return Refuse(Codes.NotFound, $"This loan has no repayment {reverse.PaymentKey}.");
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = account.Reverse(reverse.PaymentKey);
+        if (Recounting.IsNeeded(after))
+            return Recounting.Before(loan, reverse, known.Payment.On, meta);
         if (after.IsPyramiding)
             return Recounting.Before(loan, reverse, known.Payment.On, meta, endsPyramiding: true);
         if (after.HasMissedRebate)

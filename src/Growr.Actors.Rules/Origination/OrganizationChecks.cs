@@ -38,6 +38,8 @@ public static class OrganizationChecks
         };
         if (CapFailureOf(priced, application.On, facts.YearlyRateMax) is { } tooDear)
             yield return tooDear;
+        if (CostFailureOf(priced, application.On) is { } aboveCostCap)
+            yield return aboveCostCap;
         if (SeniorChecks.StopOf(facts.Senior) is { } stop)
             yield return new(Checks.ProjectOpen, stop.Code, stop.Message);
         else if (offer.ApprovesAutomatically() && !application.NeedsVotes && facts.FreeIfShort is null
@@ -77,6 +79,11 @@ public static class OrganizationChecks
         cap is { } max && YearlyRateOf(loan, on) > max
             ? new(Checks.Limits, Codes.LimitExceeded, $"with all costs, this loan is above the cap of {max} % a year.")
             : null;
+
+    public static FailedCheck? CostFailureOf(LoanContract loan, DateOnly on) => CostCap.Needed(loan, on) is { } needed
+        ? new(Checks.Limits, Codes.LimitExceeded, $"the interest is above the loan's limit of "
+            + $"{loan.Terms.TotalCostCap} % of the amount; it needs one of {needed} %, or fewer instalments.")
+        : null;
 
     // Only the same document declines, and any doubt goes to an admin.
     internal static FailedCheck? FailureOf(OtherAccount other) => other switch

@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 namespace Growr.Actors.Projects;
 
 /// <summary>What changes of conditions do to an offer, and which are still allowed once people have read it.</summary>
-internal static class ProjectParamsRules
+public static class ProjectParamsRules
 {
     public static ProjectOffer AppliedTo(this ProjectParams change, ProjectOffer offer) => offer with
     {

@@ -27,6 +27,15 @@ internal sealed class JuniorSharing(GrowrNode node, FundedLoans funded)
         return true;
     }
 
+    /// <summary>Under the earlier rule, a new junior contract would share results from before its money came.</summary>
+    /// <exception cref="RefusedError">ILLEGAL_STATE: another contract of the project has that rule.</exception>
+    public async Task RequireByTimeAsync(TenantId tenant, ProjectKey project, IntentId intent)
+    {
+        if (!await AreByTimeAsync(tenant, (await node.Funding.Find(tenant, project))!, intent))
+            throw new RefusedError(Codes.IllegalState, "This project takes no new junior investments, because an older "
+                + "contract would make you share its earlier profit and loss. Ask the lender for a new project.");
+    }
+
     /// <summary>The loans for a new entry that shares by time; null for any other entry.</summary>
     public async Task<LoanSums?> SumsAsync(TenantId tenant, FundingView account, string? source, string? intent)
     {

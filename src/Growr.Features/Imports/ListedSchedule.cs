@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 
 namespace Growr.Features.Imports;
@@ -34,7 +35,8 @@ internal sealed record ListedSchedule(
         loan = From(loan with { Duration = duration }, dates, next ?? 1);
         // Such terms have no schedule, and the rules of lending name their fault.
         if (duration > LoanTerms.DurationMax || !loan.Terms.Problems(loan.Amount.Currency, duration).IsEmpty
-            || !loan.Opening.Total.IsPositive)
+            || !loan.Opening.Total.IsPositive
+            || !CostCap.Allows(new(loan.Terms.AfterPayout(), loan.Amount, duration), loan.PaidOutOn))
             return (loan, null);
         var plan = new ListedPlan(loan, dates);
         if (OldestUnpaid(loan, plan, next) is not { } oldest)

@@ -82,8 +82,9 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
     private async Task<int> NewTextAsync(Call call, TenantId lender, ProjectKey project, FundingSource source)
     {
         var isWatched = call.Get<IWatchedSources>().IsWatched(source);
-        var sharesByTime = source.Tranche == Tranche.Junior && await call.Get<JuniorSharing>()
-            .AreByTimeAsync(lender, (await call.Node.Funding.Find(lender, project))!, IntentId);
+        var sharesByTime = source.Tranche == Tranche.Junior;
+        if (sharesByTime)
+            await call.Get<JuniorSharing>().RequireByTimeAsync(lender, project, IntentId);
         return PlainInvestorContract.CostsVersionFor(isWatched, sharesByTime);
     }
 

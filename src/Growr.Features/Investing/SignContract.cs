@@ -40,6 +40,9 @@ internal sealed record SignContract(
         if (await call.Node.Funding.Find(lender, intent.ProjectKey) is { Senior.Terms: var terms } account
             && account.IsSenior(contract.Commitment.SourceId) && terms != contract.Commitment.Terms)
             throw new RefusedError(Codes.Conflict, "The project has other terms now. Accept the invitation again.");
+        if (await call.Node.Funding.Find(lender, intent.ProjectKey) is { } funds
+            && !funds.IsSenior(contract.Commitment.SourceId))
+            await call.Get<JuniorSharing>().RequireByTimeAsync(lender, intent.ProjectKey, IntentId);
         var (bytes, did) = (call.DocumentOf(lender, contract).Content, contract.Commitment.InvestorDid);
         if (Signature?.Trim() is { } jws)
             return DetachedJws.TryParse(jws, out var made) && made.Did == did && made.IsSignedByItsKey(bytes)

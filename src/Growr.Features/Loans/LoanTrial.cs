@@ -8,10 +8,19 @@ internal static class LoanTrial
     /// <exception cref="RefusedError">As the loan would refuse the command now.</exception>
     public static void RequireAccepted(this Call call, ILoanCommand command)
     {
-        var loan = call.Node.Journal.ReadOf([command.EntityId], long.MaxValue)
-            .Aggregate(Loan.Empty(command.EntityId), (state, stored) => state.Apply((ILoanEvent)stored.Event));
+        var loan = Stored(call, command.EntityId);
         var meta = new EventMeta(call.Tenant, command.CommandId, CommandDigest: "", command.By, call.Now);
         if (loan.Decide(command, meta) is Decision<ILoanEvent>.Refused refused)
             throw new RefusedError(refused.Refusal);
     }
+
+    /// <exception cref="RefusedError">LIMIT_EXCEEDED: the cost cap leaves no room for the plan's interest.</exception>
+    public static void RequireWithinCostCap(Call call, LoanQueries.GetRescheduled plan)
+    {
+        if (Proposing.CostFault(Stored(call, plan.EntityId), plan) is { } fault)
+            throw new RefusedError(fault);
+    }
+
+    private static Loan Stored(Call call, EntityId id) => call.Node.Journal.ReadOf([id], long.MaxValue)
+        .Aggregate(Loan.Empty(id), (state, stored) => state.Apply((ILoanEvent)stored.Event));
 }

@@ -18,6 +18,10 @@ internal sealed record PreviewReschedule(
     LoanKey Key, int Duration, LoanTerms? Terms = null, DateOnly? FirstDueOn = null, int? DueDay = null)
     : Query<LoanView?>
 {
+    /// <summary>Refuses a plan above the cost cap as `rescheduleLoan` does, for a form that must name the cause.
+    /// </summary>
+    internal bool IsTryOut { get; init; }
+
     protected override async Task<LoanView?> RunAsync(Call call)
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
@@ -26,6 +30,8 @@ internal sealed record PreviewReschedule(
         var plan = new RescheduleLoan(Key, terms, Duration, "", FirstDueOn, DueDay);
         var asked = new LoanQueries.GetRescheduled(
             call.IdOf(Key), today, plan.Terms, Duration, plan.DatesOf(call, loan, today));
+        if (IsTryOut)
+            LoanTrial.RequireWithinCostCap(call, asked);
         return await call.Node.Entities.Query<LoanView>(asked) is { } after ? call.Seen(after) : null;
     }
 }

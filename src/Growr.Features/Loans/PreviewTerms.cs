@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Actors.Origination;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Projects;
@@ -20,6 +21,8 @@ internal sealed record PreviewTerms(ProjectOffer Offer, Money? Amount = null, in
     {
         if (ProjectValidation.Faults(Offer) is [_, ..] faults)
             throw new RefusedError(Refusal.Invalid(faults));
+        if (OfferCost.FaultOf(Offer) is { } tooLow)
+            throw new RefusedError(tooLow);
         var planned = PlannedLoan.Nearest(Offer, Amount ?? Offer.LoanMaxAmount, Duration ?? Offer.LoanMaxDuration);
         var today = await call.TodayAsync();
         return LoanQuote.Of(new("preview"), PlannedLoan.Dated(planned, call.Organization, null, null, today), today);

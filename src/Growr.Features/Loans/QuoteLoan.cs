@@ -1,10 +1,11 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Loans;
 
 /// <summary>
 /// What a loan would cost. An amount or duration outside the project's limits is moved to the nearest one that is
-/// allowed.
+/// allowed. LIMIT_EXCEEDED if its interest is above `totalCostCap`.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Amount">The amount, more than zero.</param>
@@ -22,7 +23,9 @@ internal sealed record QuoteLoan(
     {
         var (project, today) = (await call.OpenProjectAsync(ProjectKey), await call.TodayAsync());
         var planned = PlannedLoan.Nearest(project.Offer, Amount, Duration);
-        return RateCap.Quote(call.Organization, ProjectKey, project.Offer,
-            PlannedLoan.Dated(planned, call.Organization, FirstDueOn, DueDay, today), today);
+        var dated = PlannedLoan.Dated(planned, call.Organization, FirstDueOn, DueDay, today);
+        return CostCap.FaultOf(dated, today) is { } fault
+            ? throw new RefusedError(fault)
+            : RateCap.Quote(call.Organization, ProjectKey, project.Offer, dated, today);
     }
 }

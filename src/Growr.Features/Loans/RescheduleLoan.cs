@@ -28,6 +28,8 @@ internal sealed record RescheduleLoan(
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
         var terms = Terms.Replacing(loan.PlanTerms ?? loan.Terms, GivenFields?["terms"]);
         var dates = (this with { Terms = terms }).DatesOf(call, loan, today);
+        if (!await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
+            LoanTrial.RequireWithinCostCap(call, new(call.IdOf(Key), today, terms, Duration, dates));
         await RateCap.RequirePlanAsync(call, loan, terms, Duration, dates);
         var propose = new LoanCommands.ProposeReschedule(
             call.IdOf(Key), call.Command, call.User, terms, Duration, await call.ReasonAsync(Key, Reason));

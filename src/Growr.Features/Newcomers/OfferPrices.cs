@@ -47,11 +47,10 @@ internal static class OfferPrices
             Unpriced: all.Sum(same => same.Offers.Count) - chosen.Sum(same => same.Offers.Count));
     }
 
-    /// <summary>A project's usual example, or its shortest or longest loan if only that is within the cap.</summary>
+    /// <summary>A project's usual example, or its shortest or longest loan if only that is within the caps.</summary>
     public static (Money Amount, int Months) Example(MarketLender lender, ListedProject project)
     {
         var (loans, usual) = (project.Loans!, project.Loans!.Example());
-        if (lender.Own?.YearlyRateMax is null) return usual;
         return new[] { usual, (usual.Amount, Months(loans.DurationMin)), (loans.Max, Months(loans.DurationMax)) }
             .FirstOrDefault(IsOffered, usual);
 
@@ -87,7 +86,7 @@ internal static class OfferPrices
         stop.ThrowIfCancellationRequested();
         try
         {
-            return loan.Payout.IsPositive && LoanQuote.Of(new("offer"), loan, today)
+            return loan.Payout.IsPositive && CostCap.Allows(loan, today) && LoanQuote.Of(new("offer"), loan, today)
                 is { YearlyRateWithoutCashBack.Value: >= 0, Cost.TotalCost.IsNegative: false } quote
                 ? quote
                 : null;

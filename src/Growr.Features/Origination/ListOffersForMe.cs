@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Identity.Schemas;
+using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
@@ -50,6 +51,7 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
             ];
             return wishes.Select(wish => PlannedLoan.Nearest(offer, wish.Amount, wish.Duration))
                 .Select(loan => PlannedLoan.Dated(loan, call.Organization, null, null, today, isRepeat: true))
+                .Where(loan => CostCap.Allows(loan, today))
                 .Select(loan => RateCap.Quote(call.Organization, project.Key, offer, loan, today))
                 .FirstOrDefault(quote => !quote.IsAboveCap);
         }

@@ -11,6 +11,8 @@ internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         var today = await call.TodayAsync();
+        if (await call.Node.Projects.Find(call.Tenant, Key) is { Status: ProjectStatus.Draft } draft)
+            await ProjectAccess.RequireCostFitsAsync(call, Key, draft.Offer);
         await call.Get<IWatchedSources>().CheckDraftAsync(call.Tenant, Key);
         var project = await call.ChangeAsync(Key,
             id => new ProjectCommands.ActivateProject(id, call.Command, call.User, today));

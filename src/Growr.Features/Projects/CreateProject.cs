@@ -8,14 +8,14 @@ namespace Growr.Features.Projects;
 [Needs(Act.ManageProjects), OnRepeat(Repeat.RunAgain)]
 internal sealed record CreateProject(ProjectOffer Offer) : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call)
+    protected override async Task<ProjectShown> RunAsync(Call call)
     {
         Input.Plain(Offer.Name, "offer.name");
         Input.Plain(Offer.Impact?.Sector, "offer.impact.sector");
         Input.Plain(Offer.Impact?.Region, "offer.impact.region");
-        return call.ChangeAsync(
-            new ProjectKey(call.NewId("project")),
-            id => new ProjectCommands.CreateProject(id, call.Command, call.User, Offer));
+        var key = new ProjectKey(call.NewId("project"));
+        await ProjectAccess.RequireCostFitsAsync(call, key, Offer);
+        return await call.ChangeAsync(key, id => new ProjectCommands.CreateProject(id, call.Command, call.User, Offer));
     }
 
     internal override UseCase WithDefaults(JsonObject given) =>

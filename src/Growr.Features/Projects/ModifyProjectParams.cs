@@ -17,10 +17,13 @@ internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes
 {
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
-        var present = (await call.ProjectAsync(Key)).Offer.LoanTerms;
-        var terms = Changes.LoanTerms?.Replacing(present, GivenFields?["changes"]!["loanTerms"]);
+        var project = await call.ProjectAsync(Key);
+        var terms = Changes.LoanTerms?.Replacing(project.Offer.LoanTerms, GivenFields?["changes"]!["loanTerms"]);
+        var changes = Changes with { LoanTerms = terms };
+        if (project.Status == ProjectStatus.Draft)
+            await ProjectAccess.RequireCostFitsAsync(call, Key, changes.AppliedTo(project.Offer));
         return await call.ChangeAsync(Key, id =>
-            new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes with { LoanTerms = terms })
+            new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, changes)
             {
                 ExpectedVersion = ExpectedVersion,
             });

@@ -1,3 +1,4 @@
+using Growr.Actors.Origination;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 
@@ -38,5 +39,13 @@ internal static class ProjectAccess
         var project = (await call.Node.Projects.Find(call.Tenant, key))!;
         await call.Books.ShowAsync(id, project.Version);
         return ProjectShown.Of(call.Node, call.Tenant, project);
+    }
+
+    /// <exception cref="RefusedError">VALIDATION: the cost cap is below the interest of the offer's loans.</exception>
+    public static async Task RequireCostFitsAsync(Call call, ProjectKey key, ProjectOffer offer)
+    {
+        if (OfferCost.FaultOf(offer) is { } fault
+            && !await call.Node.Entities.HasDone(ProjectGateway.IdOf(call.Tenant, key), call.Command))
+            throw new RefusedError(fault);
     }
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
+using Growr.Actors.Origination;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
@@ -26,6 +27,8 @@ internal sealed class TermsProposal() : ProposalKind<TermsChange>(ApprovalRule.C
         var project = await call.ProjectAsync(change.Project);
         if (change.Terms.FaultIn(project.Status, project.Offer) is { } fault)
             throw new RefusedError(fault);
+        if (OfferCost.FaultOf(change.Terms.AppliedTo(project.Offer)) is { } tooLow)
+            throw new RefusedError(tooLow);
         if (change.Terms.LoanMaxDuration is { } longest && longest != project.Offer.LoanMaxDuration)
             await RequireContractsKeptAsync(call, project, longest);
     }

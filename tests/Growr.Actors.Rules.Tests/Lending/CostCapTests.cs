@@ -26,7 +26,7 @@ public sealed class CostCapTests
     {
         var terms = Adding with { Type = type, Penalty = Terms.Penalty };
         var first = _stories.Lent(terms, "10000.00", 24, On);
-        var replanned = _stories.Replanned(
+        var replanned = _stories.ReplannedAboveCap(
             _stories.Lent(Capped, "10000.00", 6, On), terms with { TotalCostCap = RateE4.OneHundredPercent }, 24, On);
         Assert.All([first, replanned], loan => Assert.Equal(
             (Kesh("12000.00"), Kesh("12000.00")), (loan.Account!.Outstanding, loan.Account.PayoffOn(On.AddYears(3)))));
@@ -68,6 +68,21 @@ public sealed class CostCapTests
         };
         var loan = _stories.Do(_stories.Lent(terms, "60000.00", 24, On), _stories.Repay("p", "57500.00", On));
         Assert.Equal(Kesh("2500.00"), _stories.Do(loan, _stories.End(On.AddYears(3))).Account!.Penalties);
+    }
+
+    [Fact]
+    public void A_correction_lowers_an_old_loan_to_its_cap_at_once()
+    {
+        var pause = _stories.Pause(On, On.AddDays(9));
+        Assert.Equal(Kesh("12000.00"), _stories.Agree(Above(), pause, On).Account!.Outstanding);
+    }
+
+    [Fact]
+    public void So_does_the_reversal_of_a_repayment()
+    {
+        var paid = _stories.StoredRepayment(Above(), "p", Kesh("9000.00"), On);
+        var reverse = new LoanCommands.ReverseRepayment(Id, _stories.NextId, Admin, new("p"), "bounced");
+        Assert.Equal(Kesh("12000.00"), _stories.Do(paid, reverse).Account!.Outstanding);
     }
 
     /// <summary>With a new plan as release 1.1.0 stored it.</summary>

@@ -165,6 +165,18 @@ internal sealed class LoanStories
             ? agreed
             : Do(agreed, SignPlan(agreed, on));
 
+    /// <summary>With a new plan that the cost cap cuts, as release 2.0.0 stored it.</summary>
+    public Loan ReplannedAboveCap(Loan loan, LoanTerms terms, int duration, DateOnly on) => Stored(loan, meta =>
+        new LoanEvents.LoanRescheduled(meta, loan.Key, Admin, on, terms, duration, "flood", on.AddMonths(duration))
+        {
+            IsCostCapped = true,
+            CuresWhenDue = true,
+        });
+
+    /// <summary>Imported by a release that did not compare the schedule with the cost cap.</summary>
+    public Loan ImportedAboveCap(Import import) =>
+        Store(Loan.Empty(Id), Support.Decisions.EventsOf(Importing.Taken(Loan.Empty(Id), import, Meta(import))));
+
     public Loan WriteOff(Loan loan, DateOnly on) =>
         Agree(Do(loan, End(on)), new ProposeWriteOff(Id, NextId, Admin, on, "moved away"), on);
 

@@ -111,8 +111,8 @@ public sealed record LoanTerms
     public EarlySettlementRebate EarlySettlementRebate { get; init; }
 
     /// <summary>
-    /// Limit for all interest and penalties together, in percent of the amount. Interest that is added to the balance
-    /// counts, too.
+    /// Limit for all interest and penalties together, in percent of the amount; by default 100. Interest that is added
+    /// to the balance counts, too. A loan whose schedule has more interest is refused, so 0 allows no interest.
     /// </summary>
     public RateE4 TotalCostCap { get; init; } = RateE4.OneHundredPercent;
 

@@ -34,14 +34,14 @@ public static class Proposing
     };
 
     /// <summary>The loan as it would be if a plan were confirmed on a day; null if it would be refused.</summary>
-    public static Loan? Preview(Loan loan, LoanQueries.GetRescheduled plan)
-    {
-        var propose = new ProposeReschedule(loan.Id, new("preview"), ActorId.System, plan.Terms, plan.Duration, "");
-        var proposal = new LoanProposal(0, propose.By, "", plan.Terms, plan.Duration) { DueDates = plan.DueDates };
-        return RescheduleFault(loan, propose with { DueDates = plan.DueDates }) is null && plan.On >= loan.Account!.AsOf
-            ? loan with { Account = Replanning.Account(loan.Account, proposal, plan.On), Offer = null }
+    public static Loan? Preview(Loan loan, LoanQueries.GetRescheduled plan) =>
+        ProposalOf(loan, plan) is { } proposal && Replanning.CostFault(loan.Account!, proposal, plan.On) is null
+            ? loan with { Account = Replanning.Account(loan.Account!, proposal, plan.On), Offer = null }
             : null;
-    }
+
+    /// <summary>Why the cost cap rules out a plan that is otherwise possible; null if it does not.</summary>
+    public static Refusal? CostFault(Loan loan, LoanQueries.GetRescheduled plan) =>
+        ProposalOf(loan, plan) is { } proposal ? Replanning.CostFault(loan.Account!, proposal, plan.On) : null;
 
     /// <summary>Null if the proposal that an admin has read is the open one.</summary>
     public static Refusal? NotOpen(LoanProposal? open, int? read) =>
@@ -64,12 +64,20 @@ public static class Proposing
         if (proposal.Correction?.Charge == WaivedCharge.Principal && account.Contract.HasEarlierRules)
             return Recounting.Before(loan, confirm, proposal.Correction.ValueDate ?? confirm.On, meta);
         if (proposal.Correction is { } correction)
-            return Correcting.Fault(loan, correction, confirm.On) is { } fault
-                ? fault
-                : Accept(Correcting.Events(loan, proposal, confirm.On, meta));
+            return Correcting.Fault(loan, correction, confirm.On) ?? Recounting.Correction(
+                loan, confirm, Correcting.Events(loan, proposal, confirm.On, meta), confirm.On, meta);
         return proposal.Terms is null
             ? WritingOff.Confirm(loan, confirm, meta)
-            : Replanning.Confirm(loan, confirm, meta);
+            : Replanning.CostFault(account, proposal, confirm.On) ?? Replanning.Confirm(loan, confirm, meta);
+    }
+
+    /// <summary>Null if the plan cannot be proposed.</summary>
+    private static LoanProposal? ProposalOf(Loan loan, LoanQueries.GetRescheduled plan)
+    {
+        var propose = new ProposeReschedule(loan.Id, new("preview"), ActorId.System, plan.Terms, plan.Duration, "");
+        return RescheduleFault(loan, propose with { DueDates = plan.DueDates }) is null && plan.On >= loan.Account!.AsOf
+            ? new(0, propose.By, "", plan.Terms, plan.Duration) { DueDates = plan.DueDates }
+            : null;
     }
 
     private static Decision<ILoanEvent> Unless(Refusal? fault, ILoanEvent @event) => fault is null ? Accept(@event) : fault;

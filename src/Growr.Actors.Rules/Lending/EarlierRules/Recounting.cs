@@ -9,9 +9,6 @@ namespace Growr.Actors.Lending;
 /// agreement allows: above a cap, after a write-off or a new plan, or for a payoff on a day that a due date moved to.
 /// It leaves <see cref="LoanContract.AllowsPyramiding"/> and <see cref="ShortPayoffRule.NoRebate"/> in the same way.
 /// </summary>
-/// <remarks>
-/// LIMIT: after a correction, the amount due can be too high until the next payment or the day's end.
-/// </remarks>
 internal static class Recounting
 {
     /// <summary>Whether the account asks for something else than today's rules would.</summary>
@@ -42,6 +39,26 @@ internal static class Recounting
             || account.Capitalised.IsPositive
             || account.Cost > account.Contract.CostMax
             || (account.Terms.GivesRebate() && account.Instalments.Any(one => one.PayBy != one.DueOn)));
+
+    /// <summary>
+    /// Accepts the events of a correction. If they would make an earlier rule matter, the loan first leaves that rule.
+    /// </summary>
+    public static Decision<ILoanEvent> Correction(
+        Loan loan, ILoanCommand command, ILoanEvent[] events, DateOnly on, EventMeta meta)
+    {
+        var corrected = events.Aggregate(loan, (before, @event) => before.Apply(@event));
+        if (corrected is not { Status: not LoanStatus.Cancelled, Account: { } account })
+            return Decision.Accept(events);
+        if (account.Contract.HasEarlierRules && IsNeeded(account.AdvanceTo(on)))
+            return Before(loan, command, on, meta);
+        if (account.IsPyramiding)
+            return Before(loan, command, on, meta, endsPyramiding: true);
+        if (account.HasMissedRebate)
+            return Before(loan, command, on, meta, givesRebate: true);
+        return RaisedInstalments.MustEnd(corrected)
+            ? RaisedInstalments.End(loan, command, on, meta)
+            : Decision.Accept(events);
+    }
 
     /// <summary>The loan is counted again, and then a command is decided on.</summary>
     public static Decision<ILoanEvent> Before(

@@ -53,6 +53,22 @@ public static class Importing
                 : Refuse(Codes.Duplicate, $"There is already another loan with the key {loan.Key}.");
         if (Faults(loan.Key, import).ToArray() is { Length: > 0 } faults)
             return Refuse(Codes.Validation, $"This loan cannot be imported: {faults[0]}").Because(faults);
+        return CostFault(import) ?? Taken(loan, import, meta, isCapped);
+    }
+
+    /// <summary>The contract was signed elsewhere, so no cap of this project may lower its interest.</summary>
+    private static Refusal? CostFault(Import import)
+    {
+        var application = import.Application;
+        var signed = new LoanContract(import.Terms.AfterPayout(), application.Amount, application.Duration);
+        return CostCap.Needed(signed, import.DisbursedOn) is { } needed
+            ? Refusal.Invalid("rate", $"The interest of this loan is above the project's limit for interest and "
+                + $"penalties, which is {import.Terms.TotalCostCap} %. Raise that limit to at least {needed} %.")
+            : null;
+    }
+
+    internal static Decision<ILoanEvent> Taken(Loan loan, Import import, EventMeta meta, bool isCapped = true)
+    {
         var opening = StatedInstalment.Fits(import.Terms, import.Application.Duration, import.Opening)
             ? import.Opening
             : import.Opening with { Instalment = null };

@@ -26,15 +26,24 @@ public sealed record RepaymentSchedule(LoanContract Contract, ImmutableArray<Sch
     /// <param name="anchorOn">Day the due dates count from; earlier than <paramref name="disbursedOn"/> for a short first period.</param>
     public static RepaymentSchedule Of(LoanContract contract, DateOnly disbursedOn, DateOnly? anchorOn = null)
     {
+        var uncut = Uncut(contract, disbursedOn, anchorOn ?? disbursedOn, contract.CapitalisedMax);
+        return Finish(contract, uncut.Rows) with { Level = uncut.Level };
+    }
+
+    /// <summary>All interest by the rate alone, including what is added to the balance.</summary>
+    internal static Money UncappedInterest(LoanContract contract, DateOnly disbursedOn) =>
+        Uncut(contract, disbursedOn, disbursedOn, room: null).Sum(row => row.Interest + row.CapitalisedInterest);
+
+    private static RepaymentSchedule Uncut(LoanContract contract, DateOnly disbursedOn, DateOnly anchorOn, Money? room)
+    {
         var terms = contract.Terms;
-        var periods = contract.Periods(disbursedOn, anchorOn ?? disbursedOn).ToList();
-        var room = contract.CapitalisedMax;
+        var periods = contract.Periods(disbursedOn, anchorOn).ToList();
         if (terms.IsFixedPlan)
-            return Finish(contract,
-                FlatPlan.Rows(terms, contract.Principal, periods, contract.IsAsReleased, capitalisedMax: room));
+            return new(contract,
+                [.. FlatPlan.Rows(terms, contract.Principal, periods, contract.IsAsReleased, capitalisedMax: room)]);
         var plan = new BalancePlan(terms, periods.Count, contract.IsAsReleased) { CapitalisedMax = room };
         var rows = plan.Rows(contract.Principal, periods, firstNumber: 1);
-        return Finish(contract, rows) with { Level = plan.Level };
+        return new(contract, [.. rows]) { Level = plan.Level };
     }
 
     private static RepaymentSchedule Finish(LoanContract contract, IReadOnlyList<ScheduleRow> rows)

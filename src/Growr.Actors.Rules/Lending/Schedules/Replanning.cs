@@ -18,6 +18,19 @@ internal static class Replanning
             IsAheadPrincipal = true,
         });
 
+    /// <summary>Null if the caps leave room for the plan's interest. The loan's own cap is signed, and cannot rise.
+    /// </summary>
+    public static Refusal? CostFault(LoanAccount account, LoanProposal plan, DateOnly on)
+    {
+        var held = Account(account, plan, on).Held;
+        var terms = plan.Terms!.AfterPayout();
+        var rest = new LoanContract(terms, held.Balance, plan.Duration) { DueDates = plan.DueDates };
+        return CostCap.Allows(rest, on) && RepaymentSchedule.UncappedInterest(rest, on) <= held.Room
+            ? null
+            : new(Codes.LimitExceeded, $"The loan's limit for interest and penalties leaves only {held.Room} for this "
+                + $"plan, which has more interest. Lower the rate, or give fewer instalments.") { Field = "duration" };
+    }
+
     public static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {
         var (account, plan, on) = (loan.Account!, loan.Proposal!, confirm.On);

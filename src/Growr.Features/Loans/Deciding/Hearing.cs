@@ -145,6 +145,9 @@ internal sealed class Hearing(Call call, LoanView loan, ApplicationView applicat
     /// <summary>The obstacles and doubts that the application did not have.</summary>
     public async Task<List<FailedCheck>> ChecksAsync(LoanSize offer)
     {
+        // An application that an earlier release has taken was not checked for this.
+        if (OrganizationChecks.CostFailureOf(ContractOf(offer), Today) is { } aboveCostCap)
+            return [aboveCostCap];
         if (loan.DecideUntil is null && _committee is null && offer == Asked)
             return [];
         // The agreement names the payoff of the application, and the payout keeps back that of its own day.

@@ -179,12 +179,15 @@ public sealed class Quoting
             foreach (var duration in amount == least && least != most ? Enumerable.Reverse(durations) : durations)
             {
                 var wish = new LoanWish { Amount = amount, Duration = duration };
-                if (await QuoteAsync(wish) is not { IsAboveCap: false } quote || !IsEnough(quote))
+                if (!FitsCostCap(wish) || await QuoteAsync(wish) is not { IsAboveCap: false } quote || !IsEnough(quote))
                     continue;
                 Suggestions.Add(wish);
                 break;
             }
     }
+
+    private bool FitsCostCap(LoanWish wish) =>
+        CostCap.Allows(PlannedLoan.Nearest(Offer, wish.Amount, wish.Duration), _visit.Today);
 
     private bool IsEnough(LoanQuote quote) =>
         !Next.NeedsTopUp || Running is [] || Running.Exists(loan => loan.IsSettledBy(quote));

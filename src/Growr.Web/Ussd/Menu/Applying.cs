@@ -89,10 +89,17 @@ internal static class Applying
     private static async Task<Step> TermsAsync(this Dialogue d, QuoteLoan wish)
     {
         d.Leave(wish, TermsAsync);
-        var quote = await d.AskAsync(wish);
+        LoanQuote quote;
+        try
+        {
+            quote = await d.AskAsync(wish);
+        }
+        catch (RefusedError refused) when (refused.Refusal is { Code: Codes.LimitExceeded, Field: "duration" })
+        {
+            return d.TooDear("apply.cost", wish.ProjectKey);
+        }
         if (quote.IsAboveCap)
-            return d.Ask("apply.cap", [], choice =>
-                choice == "2" ? d.AmountAsync(wish.ProjectKey) : choice == "0" ? d.GiveUpAsync() : Step.NotUnderstood);
+            return d.TooDear("apply.cap", wish.ProjectKey);
         // The limits may have changed since: what is shown is what is applied for.
         var shown = new QuoteLoan(wish.ProjectKey, quote.Amount, quote.Duration);
         var terms = (await d.OfferAsync(wish.ProjectKey)).LoanTerms;
@@ -104,6 +111,9 @@ internal static class Applying
             _ => Step.NotUnderstood,
         }));
     }
+
+    private static Step TooDear(this Dialogue d, string screen, ProjectKey project) => d.Ask(screen, [], choice =>
+        choice == "2" ? d.AmountAsync(project) : choice == "0" ? d.GiveUpAsync() : Step.NotUnderstood);
 
     private static async Task<Step> WhereToAsync(this Dialogue d, QuoteLoan wish) =>
         !(await d.AskAsync(new ListPaymentWays())).Any(way => way.HasPayouts)

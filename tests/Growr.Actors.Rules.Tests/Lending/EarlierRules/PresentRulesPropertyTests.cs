@@ -25,16 +25,24 @@ public sealed class PresentRulesPropertyTests
         Depth.Pick(100, 500, 2_000), Play, until: _ => _endedRules.IsSupersetOf(Rules),
         summary: () => $"{_days} days compared, {_recounted} old loans recounted");
 
+    [Fact]
+    public void A_loan_that_has_ended_loses_what_its_earlier_rules_had_added()
+    {
+        Play(seed: 253);
+
+        Assert.Contains("all", _endedRules);
+    }
+
     [Theory]
-    [InlineData(253)]
-    [InlineData(6426)]
-    [InlineData(10431)]
-    [InlineData(10726)]
-    public void A_loan_that_has_ended_loses_what_its_earlier_rules_had_added(int seed)
+    [InlineData(6426, "no rebate")]
+    [InlineData(10431, "pyramiding")]
+    [InlineData(10726, "pyramiding")]
+    public void A_corrected_loan_leaves_the_rule_that_matters_without_waiting_for_its_end(int seed, string rule)
     {
         Play(seed);
 
-        Assert.Contains("all", _endedRules);
+        Assert.Contains(rule, _endedRules);
+        Assert.DoesNotContain("all", _endedRules);
     }
 
     private void Play(int seed)
@@ -51,6 +59,8 @@ public sealed class PresentRulesPropertyTests
                 {
                     Assert.True(Takes(earlier, command), $"The old loan refused {command}.");
                     AssertOnlyEarlierRulesDiffer(present, earlier);
+                    if (command is LoanCommands.ProposeCorrection or LoanCommands.ReverseRepayment)
+                        AssertNothingWaitsForRecount(earlier.Loan);
                 }
             present.Try(present.Story.End(present.Today));
             earlier.Try(earlier.Story.End(earlier.Today));
@@ -79,6 +89,10 @@ public sealed class PresentRulesPropertyTests
         Assert.Equal(asked, Asked(Recounting.WithoutEarlierRules(old), today));
         Assert.True(Debt(account, today) <= Debt(old, today), $"On {today:O} the new loan costs more.");
     }
+
+    private static void AssertNothingWaitsForRecount(Loan corrected) => Assert.False(
+        Recounting.IsNeeded(corrected.Account!) || corrected.IsPyramiding || corrected.HasMissedRebate,
+        "The corrected loan asks too much.");
 
     /// <summary>A proposal that cannot be confirmed is left out of the story, like a refused command.</summary>
     private static bool Takes(BookedLoan books, ILoanCommand command)

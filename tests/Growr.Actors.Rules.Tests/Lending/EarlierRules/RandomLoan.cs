@@ -37,7 +37,7 @@ internal sealed class RandomLoan
             Story = story,
             Loan = _import is null
                 ? story.Lent(_terms, Amount.ToDecimalString(), _duration, PaidOutOn, _dates)
-                : story.Do(Loan.Empty(Id), _import),
+                : story.ImportedAboveCap(_import),
         };
     }
 

@@ -164,12 +164,12 @@ public sealed class ImportedLoanTests
             Opening = import.Opening with { Principal = Kesh("21500.00") },
         };
         var stories = new LoanStories();
-        var loan = stories.Do(Loan.Empty(Id), import);
+        var loan = stories.ImportedAboveCap(import);
         Assert.Equal(Kesh("21667.50"), loan.Account!.PayoffOn(On));
         Assert.Equal(Kesh("22000.00"), loan.Account.Outstanding);
-        var earlier = new LoanStories().WithEarlierBeginnings().Do(Loan.Empty(Id), import);
+        var earlier = new LoanStories().WithEarlierBeginnings().ImportedAboveCap(import);
         Assert.Equal(Kesh("22000.00"), stories.Do(earlier, stories.End(On)).Account!.Outstanding);
-        var trial = Decisions.EventsOf(Importing.Decide(Loan.Empty(Id), import, stories.Meta(import), isCapped: false));
+        var trial = Decisions.EventsOf(Importing.Taken(Loan.Empty(Id), import, stories.Meta(import), isCapped: false));
         Assert.True(Assert.IsType<LoanEvents.LoanImported>(trial[0]).Outstanding > Kesh("22000.00"));
         Assert.Equal(Codes.Validation, stories.Refused(Loan.Empty(Id),
             import with { Opening = import.Opening with { Principal = Kesh("22000.01") } }).Code);
@@ -181,10 +181,10 @@ public sealed class ImportedLoanTests
         // Four instalments have paid 1,060.60 of the cap of 1,600.00.
         var (stories, import) = (new LoanStories(), Declining());
         import = import with { Terms = import.Terms with { TotalCostCap = RateE4.FromPercent(8) } };
-        var loan = stories.Do(Loan.Empty(Id), import);
+        var loan = stories.ImportedAboveCap(import);
         Assert.Equal(
             (Kesh("12167.50"), Kesh("12539.40")), (loan.Account!.PayoffOn(On), loan.Account.PayoffOn(On.AddYears(2))));
-        loan = stories.Replanned(loan, Terms with { Type = LoanType.Declining }, 10, On);
+        loan = stories.ReplannedAboveCap(loan, Terms with { Type = LoanType.Declining }, 10, On);
         Assert.Equal(Kesh("12539.40"), loan.Account!.Outstanding);
     }
 

@@ -114,14 +114,25 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
             new() { SourceId = "own", Amount = Kes(49_550_000), Proof = "RF18 OWN", ValueDate = _today.AddDays(-1) }));
         var (loan, _) = await _office.LoanAsync(50_000);
         var source = await _office.SourceAsync(FundingNetwork.Bank, "KES");
-        await _office.IntentAsync(source, 1_000, "7788", version);
         (_intent, _investor) = await _office.IntentAsync(source, 450_000, "7788");
+        await _office.IntentAsync(source, 1_000, "7788", version);
         await FundAsync(amount: 450_000, source: source);
         Assert.Equal(Kes(450_000), (await ReturnAsync()).Owed);
 
         await _office.DoAsync(new AddRepayment(loan, Kes(53_000), PaymentRail.Bank, "RF18 FORGOTTEN"));
         Assert.Equal(Kes(450_000 + share), (await ReturnAsync()).Owed);
-        Assert.Equal(version is null ? 16 : 14, (await IntentAsync()).Contract!.Commitment.TextVersion);
+        Assert.Equal(16, (await IntentAsync()).Contract!.Commitment.TextVersion);
+    }
+
+    [Fact]
+    public async Task A_junior_contract_from_before_sharing_by_time_rules_out_new_junior_contracts_but_not_senior_ones()
+    {
+        await SignAsync();
+        var source = await _office.SourceAsync(FundingNetwork.Bank, "KES");
+        await _office.IntentAsync(source, 1_000, "7788", textVersion: 3);
+
+        await RefusesAsync(Codes.IllegalState, _office.IntentAsync(source, 1_000, "7788"));
+        await _office.IntentAsync("senior", 1_000, "7788");
     }
 
     [Fact]

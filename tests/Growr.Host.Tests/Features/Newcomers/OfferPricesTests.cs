@@ -93,6 +93,7 @@ public sealed class OfferPricesTests
     [InlineData("currency='USD'")]
     [InlineData("loanMaxAmount='19999'")]
     [InlineData("loanMaxDuration=11")]
+    [InlineData("loanTerms.totalCostCap='0'")]
     [InlineData("loanMaxDuration=2000000000")]
     [InlineData("startDate='2026-01-13'")]
     [InlineData("endDate='2026-01-11'")]
@@ -116,10 +117,9 @@ public sealed class OfferPricesTests
     [Fact]
     public void Only_the_cheapest_fifty_are_listed_and_one_node_gets_a_limited_number_of_schedules()
     {
-        var free = Row("loanTerms.interestRate='900'", "loanTerms.totalCostCap='0'");
-        var others = Enumerable.Range(1, OfferPrices.TermsMax).Reverse()
-            .Select(rate => Row($"loanTerms.interestRate='{rate}'")).ToArray();
-        Assert.True(Priced(3, [free, .. others[1..]])[0].TotalCost.IsZero);
+        var free = Row("loanTerms.interestRate='6'");
+        var others = Enumerable.Range(1, OfferPrices.TermsMax).Reverse().Select(WithFee).ToArray();
+        Assert.Equal(Priced(3, free)[0].TotalCost, Priced(3, [free, .. others[1..]])[0].TotalCost);
         Assert.Equal(Priced(3, others[^50..]).Select(one => one.TotalCost),
             Priced(3, [free, .. others]).Select(one => one.TotalCost));
     }
@@ -127,9 +127,8 @@ public sealed class OfferPricesTests
     [Fact]
     public void Other_nodes_share_one_limit_in_turns_and_all_that_is_left_out_is_counted()
     {
-        var crowd = LenderOf(
-            [.. Enumerable.Range(1, OfferPrices.TermsMax + 1).Select(rate => Row($"loanTerms.interestRate='{rate}'"))]);
-        var small = LenderOf([Row("loanTerms.interestRate='900'", "loanTerms.totalCostCap='0'")]);
+        var crowd = LenderOf([.. Enumerable.Range(1, OfferPrices.TermsMax + 1).Select(WithFee)]);
+        var small = LenderOf([Row("loanTerms.interestRate='6'")]);
         MarketLender[] lenders =
             [crowd, crowd with { NodeDid = "second" }, crowd with { NodeDid = null }, small with { NodeDid = "small" }];
         var search = OfferPrices.Cheapest(lenders, Kes("20000"), 3, CancellationToken.None);
@@ -180,4 +179,8 @@ public sealed class OfferPricesTests
         }
         return row;
     }
+
+    /// <summary>A low nominal rate, with a fee that makes the loan dear.</summary>
+    private static JsonObject WithFee(int basisPoints) =>
+        Row($"loanTerms.interestRate='{new RateE4(100 * basisPoints)}'", "loanTerms.disbursementFeeRate='5'");
 }

@@ -138,6 +138,8 @@ internal static class OfficeMoves
         },
         EarlySettlementRebate = dice.Pick(Enum.GetValues<EarlySettlementRebate>()),
         PrepaymentMode = dice.Pick(Enum.GetValues<PrepaymentMode>()),
+        // The dearest of these terms, 36 % flat for 36 months with a financed fee, cost 111 %.
+        TotalCostCap = RateE4.FromPercent(125),
     };
 
     public static string InWords(LoanTerms terms) =>

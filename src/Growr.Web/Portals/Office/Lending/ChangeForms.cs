@@ -89,7 +89,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
         if (form.Optional("interestRate") is not null)
             terms = terms with { InterestRate = form.Percent("interestRate") };
         if (form.IsTryOut)
-            Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn))
+            Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn) { IsTryOut = true })
                 ?? throw RefusedError.Invalid("duration", T["The loan cannot have this schedule."]);
         else
             await ChangeAsync(new RescheduleLoan(Key, terms, duration, Reason, firstOn, Releases:
