@@ -66,6 +66,9 @@ public sealed record ListForm(
     /// <summary>The plain headings that a sender can choose for a column that is in doubt.</summary>
     public Func<string, IEnumerable<ListHeading>> Readings { get; init; } = _ => [];
 
+    /// <summary>Columns of numbers such as 0045. If one is missing, unused columns like it are asked about.</summary>
+    public ImmutableArray<string> Numbers { get; init; } = [];
+
     /// <summary>The heading by which a refusal names a missing column.</summary>
     public Func<string, string> HeadingOf { get; init; } = Capitalized;
 

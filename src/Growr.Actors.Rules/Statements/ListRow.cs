@@ -64,6 +64,12 @@ public sealed class ListRow
         where _row[column.Place].Length > 0
         select (column.Heading, _row[column.Place]);
 
+    /// <summary>The same with the values of columns without a heading.</summary>
+    public IEnumerable<(string Heading, string Value)> Unread =>
+        from column in _table.Unread
+        where _row[column.Place].Length > 0
+        select (column.Heading, _row[column.Place]);
+
     /// <summary>The value to the right of a column, if it has no heading of its own, as a unit may have.</summary>
     public string Beside(string column) => _row[_table.PlaceBeside(column)];
 

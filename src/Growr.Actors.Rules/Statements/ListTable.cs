@@ -74,6 +74,12 @@ internal sealed class ListTable
         where _reviewed[place].Contains is null && _found[place].Heading.Length > 0
         select (place, _headings[place]);
 
+    /// <summary>The same with those that have no heading, which go by their letters.</summary>
+    public IEnumerable<(int Place, string Heading)> Unread =>
+        from place in Enumerable.Range(0, Count)
+        where _reviewed[place].Contains is null && AnswerAt(place) is not ""
+        select (place, OpenColumn.NameOf(_headings[place], place));
+
     public int PlaceBeside(string column) =>
         Has(column) && _headings[PlaceOf(column) + 1].Length == 0 ? PlaceOf(column) + 1 : -1;
 
@@ -129,6 +135,7 @@ internal sealed class ListTable
         var reviewed = form.ReviewValues(_reviewed, place => rows.Select(row => row[place]), _hints.Currency);
         Take([.. reviewed.Select((one, place) =>
             AnswerAt(place) is ['+', .. var column] ? form.AdditionTo(column) ?? one : one)]);
+        var lacksNumbers = !form.Numbers.All(Has);
         // A rival has the values of the column that is used, or else the list is refused.
         _open =
         [
@@ -136,13 +143,14 @@ internal sealed class ListTable
                let heading = _reviewed[place]
                where heading is { Contains: null, Rival: null } or { IsGuessed: true } && AnswerAt(place) is not ""
                where OpenColumn.HasFigures(rows, place, _hints.Currency)
+                   || (lacksNumbers && OpenColumn.HasNumbers(rows, place))
                select new OpenColumn(OpenColumn.NameOf(_headings[place], place), place),
         ];
     }
 
     public IEnumerable<FileQuestion> QuestionsAbout(IReadOnlyCollection<Row> rows, ListForm form) =>
         from column in _open
-        let first = rows.First(row => IsFigure(row[column.Place]))
+        let first = rows.First(row => IsFigure(row[column.Place]) || OpenColumn.IsNumber(row[column.Place]))
         let answers = AnswersAt(column.Place, [ListHeading.Unused(""), .. form.Meanings])
         select new FileQuestion(first.Line, first[column.Place], answers)
         {

@@ -31,6 +31,9 @@ internal sealed class AccountsFeature : IFeature
         .OnLeaving(SharedSecrets.Drop).Carried(CarriedAccounts.Carry).Made(CarriedAccounts.FormerNamesAt)
         .Travels(Fate.Split(PresentAccounts.CarryOver), "users", "recovery_codes")
         .Travels(Fate.GoesBack, "identities", "subjects")
+        .Travels(Fate.Stays, "former_members").Carried(ErasedMembers.Carry)
+        .Table<FormerMemberRow>("former_members", TableOwner.Organization, member =>
+            member.HasKey(row => new { row.TenantId, row.MemberId, row.Hash }))
         .StaysBehind(Fate.GoesBack, "sessions", "refresh_tokens")
         .Table<UserRow>("users", TableOwner.Organization, user =>
         {
@@ -115,6 +118,7 @@ internal static class AccountsTables
         public DbSet<CommandRow> Commands => db.Set<CommandRow>();
         public DbSet<IdentityRow> Identities => db.Set<IdentityRow>();
         public DbSet<SubjectRow> Subjects => db.Set<SubjectRow>();
+        public DbSet<FormerMemberRow> FormerMembers => db.Set<FormerMemberRow>();
 
         /// <summary>The accounts that a contact opens, oldest first.</summary>
         public IQueryable<UserRow> OpenedBy(string contactHash) => db.Users

@@ -118,11 +118,13 @@ internal sealed class UserAccounts(
         });
 
     /// <summary>Closes an account, as part of a unit of work.</summary>
-    internal Task LeaveAsync(AccountsDb db, UserRow row)
+    internal async Task LeaveAsync(AccountsDb db, UserRow row)
     {
+        if (row.Membership is not null)
+            await ErasedMembers.NoteAsync(db, keys, Shown(row), isErased: false);
         if (row.Status == UserStatus.Invited) row.Name = keys.Seal(row, "name", "");     // of who never came nothing was done
         row.Status = UserStatus.Left;
-        return StripAsync(db, row);
+        await StripAsync(db, row);
     }
 
     /// <summary>Takes from a user whatever opens an account, the contact, and the borrowers an agent had.</summary>

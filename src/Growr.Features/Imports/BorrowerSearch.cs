@@ -11,7 +11,8 @@ namespace Growr.Features.Imports;
 /// </summary>
 /// <param name="people">At least all whom a row can mean.</param>
 /// <param name="country">Whose national phone numbers are meant.</param>
-internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? country)
+/// <param name="confirmed">What the sender has answered.</param>
+internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? country, Confirmations confirmed)
 {
     private readonly List<PersonEntry> _members =
     [
@@ -22,28 +23,36 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     private ILookup<string, PersonEntry>? _byNumber;
     private ILookup<string, PersonEntry>? _byPhone;
     private ILookup<string, PersonEntry>? _byName;
+    private NameCheck? _names;
 
     /// <summary>For the borrowers of some rows.</summary>
     public static async Task<BorrowerSearch> OfAsync(
-        Organization lender, IEnumerable<ListRow> rows, People people, PeopleIndex index, MemberImports members) =>
-        new(await MeantByAsync(lender, rows.Select(Mention.OfBorrower), people, index, members), lender.Country);
+        Organization lender, IEnumerable<ListRow> rows, People people, PeopleIndex index, MemberImports members,
+        Confirmations confirmed) => new(
+        await MeantByAsync(lender, rows.Select(Mention.OfBorrower), people, index, members), lender.Country, confirmed);
 
     /// <summary>Reads the people whom some mentions can mean.</summary>
-    /// <remarks>LIMIT: if one has only a name, all people of the organization are looked at.</remarks>
+    /// <remarks>LIMIT: unless each name is exactly that of somebody whom a number finds, all people are read.</remarks>
     public static async Task<IEnumerable<PersonEntry>> MeantByAsync(
         Organization lender, IEnumerable<Mention> mentions, People people, PeopleIndex index, MemberImports members)
     {
-        var (numbers, names, found) = (new List<string>(), new HashSet<string>(), new List<PersonEntry>());
+        var all = mentions.Distinct().ToList();
         var indexed = await index.OfAsync(lender.Id);
-        foreach (var mention in mentions.Distinct())
-            if (MemberImports.Canonical(mention.Number).Length > 0)
-                numbers.Add(mention.Number);
-            else if (ContactOf(mention.Phone, lender.Country) is { } phone)
-                found.AddRange(indexed.WithContact(phone.Value));
-            else if (mention.Name.Length > 0)
-                names.Add(NameKey(mention.Name));
-        found.AddRange((await people.FindAsync(lender.Id, await members.WithNumbersAsync(lender.Id, numbers))).Values);
-        found.AddRange(indexed.WithCards());
+        var numbered = await members.WithNumbersAsync(lender.Id, all.Select(mention => mention.Number));
+        List<PersonEntry> found =
+        [
+            .. (await people.FindAsync(lender.Id, numbered)).Values,
+            .. all.SelectMany(mention => ContactsIn(mention.Phone, lender.Country))
+                .SelectMany(contact => indexed.WithContact(contact.Value)),
+            .. indexed.WithCards(),
+        ];
+        var known = found.Select(person => NameKey(person.Name)).ToHashSet();
+        var names = (
+            from mention in all
+            let name = NameKey(mention.Name)
+            let isOnlyName = MemberImports.Canonical(mention.Number).Length == 0 && mention.Phone.Length == 0
+            where name.Length > 0 && (isOnlyName || !known.Contains(name))
+            select name).ToHashSet();
         if (names.Count > 0)
             found.AddRange(
                 await people.AllAsync(lender.Id).Where(person => names.Contains(NameKey(person.Name))).ToListAsync());
@@ -57,14 +66,13 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     public (PersonEntry? Borrower, ImportFault? Fault) Find(Cell member, string phone, string name)
     {
         _byNumber ??= _members.ToLookup(person => MemberImports.Canonical(person.Number ?? ""));
-        _byPhone ??= _members.ToLookup(person => person.Contact);
         _byName ??= _members.ToLookup(person => NameKey(person.Name));
         var number = member.Value;
         if (member.DecimalsFault is { } spoilt)
             return (null, spoilt);
         if (MemberImports.Canonical(number) is { Length: > 0 } canonical)
             return _byNumber[canonical].ToList() is [var one]
-                ? Checked(one, "member", number)
+                ? OtherPhone(one, number, phone, name) ?? Checked(one, "member", number, name)
                 : Fault(
                     "member",
                     number,
@@ -72,8 +80,8 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
                         + "first, or correct it."
                 );
         if (phone.Length > 0)
-            return ContactOf(phone, country) is { } contact && _byPhone[contact.Value].ToList() is [var owner]
-                ? Sharing(owner) ?? Checked(owner, "phone", phone)
+            return OwnersOf(phone) is [var owner]
+                ? Sharing(owner) ?? Checked(owner, "phone", phone, name)
                 : Fault(
                     "phone",
                     phone,
@@ -109,22 +117,45 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
                     $"{TypedText.Quoted(phone)} belongs to {owner.Name}, and {TypedText.Quoted(name)} "
                     + $"has no phone. Give the member number or the card number.")
                 : null;
+    }
 
-        (PersonEntry?, ImportFault?) Checked(PersonEntry found, string field, string value) =>
-            name.Length == 0 || MemberImports.IsSameName(found.Name, name)
-                ? (found, null)
-                : Fault(
-                    field,
-                    value,
-                    $"{TypedText.Quoted(value)} belongs to {found.Name}, and the row names "
-                        + $"{TypedText.Quoted(name)}. Correct the one that is wrong."
-                );
+    /// <summary>Compares a row's name with the member whom another of its cells has found.</summary>
+    public (PersonEntry? Borrower, ImportFault? Fault) Checked(
+        PersonEntry found, string field, string value, string name)
+    {
+        _names ??= new(_members.Select(person => person.Name), confirmed);
+        if (name.Length == 0 || _names.DoubtOf(found.Id, found.Name, name) is not { } doubt)
+            return (found, null);
+        var message = doubt.Message(value, found.Name, name);
+        return (null, new(Codes.NotFound, field, value, message) { Confirmation = doubt.Confirmation });
+    }
+
+    /// <summary>Asks about a phone beside a member number, if it is another member's or no name supports the number.
+    /// </summary>
+    private (PersonEntry?, ImportFault?)? OtherPhone(PersonEntry found, string number, string phone, string name)
+    {
+        var owners = OwnersOf(phone);
+        if (owners.Contains(found) || ContactsIn(phone, country) is not [var first, ..])
+            return null;
+        // A member with a card is often listed with a relative's phone.
+        var isSupported = name.Length > 0 && (owners is [] || found.HasCard);
+        if (isSupported || confirmed.Missing(found.Id.Value, first.Value) is not { } confirmation)
+            return null;
+        var message = $"{TypedText.Quoted(number)} belongs to {found.Name}, whose phone number is not "
+            + $"{TypedText.Quoted(phone)}. Confirm that this member is meant, or correct the row.";
+        return (null, new(Codes.NotFound, "phone", phone, message) { Confirmation = confirmation });
+    }
+
+    private List<PersonEntry> OwnersOf(string phone)
+    {
+        _byPhone ??= _members.ToLookup(person => person.Contact);
+        return [.. ContactsIn(phone, country).SelectMany(contact => _byPhone[contact.Value])];
     }
 
     private static string NameKey(string name) => MemberImports.NameKey(name);
 
-    private static Contact? ContactOf(string typed, string? country) =>
-        Contact.Card(typed) ?? Contact.Phone(typed, country);
+    private static List<Contact> ContactsIn(string typed, string? country) =>
+        typed.Length == 0 ? [] : Contact.Card(typed) is { } card ? [card] : ListedPhones.In(typed, country);
 
     private static (PersonEntry?, ImportFault?) Fault(string field, string value, string message) =>
         (null, new ImportFault(Codes.NotFound, field, value, message));

@@ -18,6 +18,7 @@ internal static class BranchColumn
         [.. form.Needed.Select(group => group.Contains("phone") ? group.Add(Name) : group)], form.Example, form.RowsMax)
     {
         Review = form.Review,
+        Numbers = form.Numbers,
     };
 
     /// <returns>The branch, or why the row is not taken; neither for an empty cell.</returns>

@@ -14,7 +14,8 @@ internal sealed class CollateralImport(
 {
     public static readonly FileUse Use = new("importCollateral", Access.To(Act.MoveLoans)) { IsChange = true };
 
-    protected override SecurityList ReaderOf(ListedLoans loans, DateOnly today) => new ItemList(loans, today);
+    protected override SecurityList ReaderOf(ListedLoans loans, RowRemarks remarks, DateOnly today) =>
+        new ItemList(loans, remarks, today);
 
     protected override async Task CompareAsync(Run run)
     {
@@ -58,10 +59,20 @@ internal sealed class CollateralImport(
         var own = items.Where(one => new[] { typed, identifier }.Contains(one.Identifier ?? "", SecurityList.SameName))
             .Select(one => one.Item).ToList();
         return own.FindLast(item => item.Value == row.Amount) is { } same
-            ? row.Known(same is { Status: CollateralStatus.Pledged, Number: > 0 })
+            ? Known(row, same)
             : own is [.., var other] ? row.Unlike(other.Value)
             : Joining.LoanFault(loan.Status) is { } fault ? row.Refused(fault)
             : row;
+    }
+
+    private static SecurityImportRow Known(SecurityImportRow row, CollateralItem here)
+    {
+        var known = row.Known(here is { Status: CollateralStatus.Pledged, Number: > 0 });
+        var item = row.Item!;
+        var untaken = UntakenValues.In(
+            row.Listed!, ("kind", item.Kind != here.Kind), ("valuedOn", item.ValuedOn != here.ValuedOn),
+            ("cover", item.Cover != here.Cover));
+        return known with { Warning = known.Warning ?? untaken };
     }
 
     // Plot 12 is a part of Plot 123, so a long list has many similar numbers. Both admins read them in the preview.

@@ -42,6 +42,7 @@ internal sealed partial class FileColumns(string country, DateOnly today, Gender
         MemberList.Form.Needed, MemberList.Form.Example, MemberList.Form.RowsMax)
     {
         Review = MemberList.Form.Review,
+        Numbers = MemberList.Form.Numbers,
     };
 
     private readonly Dictionary<string, int> _lines = [];
@@ -65,7 +66,7 @@ internal sealed partial class FileColumns(string country, DateOnly today, Gender
             Gender = genders.Read(row),
             Address = Given("address"),
             NextOfKin = Given("nextOfKin"),
-            NextOfKinPhone = Given("nextOfKinPhone") is { } phone ? MemberList.Plain(phone) : null,
+            NextOfKinPhone = Given("nextOfKinPhone") is { } phone ? KinPhoneOf(row) ?? MemberList.Plain(phone) : null,
         };
         try
         {
@@ -84,10 +85,17 @@ internal sealed partial class FileColumns(string country, DateOnly today, Gender
         string? Given(string column) => MemberList.Given(row, column);
     }
 
-    /// <summary>Null unless a row has a note in place of its ID number or its gender.</summary>
-    public string? WarningOf(ListRow row) => MemberList.Given(row, "idNumber") is { } typed && IsNote(typed)
-        ? $"{TypedText.Quoted(typed)} is not an ID number, so it is left out."
-        : genders.WarningOf(row);
+    /// <summary>What is left out of a row's details.</summary>
+    public IEnumerable<string?> WarningsOf(ListRow row) =>
+    [
+        MemberList.Given(row, "idNumber") is { } typed && IsNote(typed)
+            ? $"{TypedText.Quoted(typed)} is not an ID number, so it is left out."
+            : null,
+        genders.WarningOf(row),
+        ListedPhones.WarningOf(row["nextOfKinPhone"], KinPhoneOf(row), country),
+    ];
+
+    private string? KinPhoneOf(ListRow row) => ListedPhones.In(row["nextOfKinPhone"], country).FirstOrDefault()?.Value;
 
     private static bool IsNote(string typed) =>
         !typed.Any(c => char.GetNumericValue(c) > 0) || Word().IsMatch(typed);

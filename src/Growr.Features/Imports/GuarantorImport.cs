@@ -13,7 +13,8 @@ internal sealed class GuarantorImport(GrowrNode node, UserAccounts users, Guaran
 {
     public static readonly FileUse Use = new("importGuarantors", Access.To(Act.MoveLoans)) { IsChange = true };
 
-    protected override SecurityList ReaderOf(ListedLoans loans, DateOnly today) => new GuarantorList(loans);
+    protected override SecurityList ReaderOf(ListedLoans loans, RowRemarks remarks, DateOnly today) =>
+        new GuarantorList(loans, remarks);
 
     protected override IEnumerable<Mention> MentionsIn(ListRow row) =>
         base.MentionsIn(row).Concat(GuarantorList.MentionsIn(row));

@@ -4,7 +4,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Imports;
 
 /// <summary>Reads a list with one guarantor of one loan in each row.</summary>
-internal sealed class GuarantorList(ListedLoans loans) : SecurityList(loans)
+internal sealed class GuarantorList(ListedLoans loans, RowRemarks remarks) : SecurityList(loans, remarks)
 {
     public static readonly ListForm Form = FormOf(
         [

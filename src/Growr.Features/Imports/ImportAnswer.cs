@@ -80,7 +80,7 @@ public sealed record ImportAnswer(
         MemberImportRow member => member with
         {
             Reason = member.Reason?.In(language),
-            Warning = member.Warning is null ? null : language.Say(member.Warning),
+            Warnings = [.. member.Warnings.Select(warning => language.Say(warning))],
         },
         LoanImportRow loan => loan with
         {

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Features.Core.Wording;
 
 namespace Growr.Features.Imports;
@@ -9,6 +10,10 @@ namespace Growr.Features.Imports;
 /// <param name="Message">What is wrong, and what would be taken.</param>
 internal sealed record ImportFault(string Code, string Field, string Value, string Message)
 {
+    /// <summary>The key by which the sender confirms the row as it is; null if only a correction helps.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Confirmation { get; init; }
+
     public static ImportFault Invalid(string field, string value, string message) =>
         new(Codes.Validation, field, value, message);
 

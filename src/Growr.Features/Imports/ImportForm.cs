@@ -29,6 +29,9 @@ internal sealed record ImportForm
     /// <inheritdoc cref="StatementHints.Renamed"/>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
+    /// <summary>The doubts about rows that the sender has settled.</summary>
+    public Confirmations Confirmed { get; init; } = Confirmations.None;
+
     /// <summary>True for a person, who is asked about open columns of figures. A program is refused.</summary>
     public bool CanAnswer { get; init; }
 
@@ -52,6 +55,7 @@ internal sealed record ImportForm
                 ? StatementForm.Code<DecimalSeparator>("decimalSeparator", separator)
                 : null,
             Renamed = StatementForm.ColumnsIn(fields),
+            Confirmed = new(fields("confirmations")?.Split(',', StringSplitOptions.TrimEntries) ?? []),
             ProjectKey = fields("projectKey") is { } key
                 ? Ids.IsValid(key)
                     ? new ProjectKey(key)

@@ -6,7 +6,8 @@ using Growr.Features.Accounts;
 namespace Growr.Features.Imports;
 
 /// <summary>Reads a list with one item of one loan in each row.</summary>
-internal sealed partial class ItemList(ListedLoans loans, DateOnly today) : SecurityList(loans)
+internal sealed partial class ItemList(ListedLoans loans, RowRemarks remarks, DateOnly today)
+    : SecurityList(loans, remarks)
 {
     public static readonly ListForm Form = FormOf(
         [
@@ -56,6 +57,7 @@ internal sealed partial class ItemList(ListedLoans loans, DateOnly today) : Secu
         return read with
         {
             Item = new(kind ?? CollateralKind.Other, identifier, read.Amount!.Value, valuedOn, cover),
+            Listed = row,
             Warning = kind is null && MemberList.IsGiven(row["kind"])
                 ? $"The kind {TypedText.Quoted(row["kind"])} is not known, so the item counts as something else."
                 : null,

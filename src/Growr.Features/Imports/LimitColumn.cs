@@ -18,6 +18,7 @@ internal static class LimitColumn
         [.. form.Needed.Select(group => group.Contains("phone") ? group.Add(Name) : group)], form.Example, form.RowsMax)
     {
         Review = form.Review,
+        Numbers = form.Numbers,
     };
 
     /// <returns>The limit, or why the row is not taken; neither for an empty cell.</returns>

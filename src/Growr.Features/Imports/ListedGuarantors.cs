@@ -41,6 +41,15 @@ internal sealed partial class ListedGuarantors(
                 }
             if (!IsTaken(row))
                 continue;
+            if (row.Shown.Outcome == LoanOutcomeOfImport.Known && await HasOthersAsync(tenant, row.Loan!.Key, listed))
+            {
+                row.Shown = row.Shown with
+                {
+                    GuarantorNote = "This loan has other guarantors already, so those of this line are not taken. "
+                        + "Add them with a list of guarantors.",
+                };
+                continue;
+            }
             row.Shown = row.Shown with { Guarantors = [.. listed.Select(one => one.Shown)] };
             read.Add((row, listed));
         }
@@ -66,6 +75,15 @@ internal sealed partial class ListedGuarantors(
                 await node.TodayAsync(caller.Tenant), named.ToImmutable())) is Replies.Refused refused)
                 row.Shown = row.Shown with { Warning = refused.Refusal.Message };
         }
+    }
+
+    /// <summary>This column gives guarantors only to a loan without any.</summary>
+    private async Task<bool> HasOthersAsync(TenantId tenant, LoanKey loan, List<Listed> listed)
+    {
+        var here = (await guarantors.OfAsync(tenant, loan))!.Guarantees
+            .Where(one => one.Status != GuaranteeStatus.Withdrawn).ToList();
+        return here is not [] && !listed.TrueForAll(one => here.Exists(its =>
+            guarantors.IdOf(tenant, its) == one.Member && its.Figures.Amount == one.Shown.Amount));
     }
 
     /// <returns>What is wrong with the entry; null once it is added.</returns>

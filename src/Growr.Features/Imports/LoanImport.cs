@@ -47,7 +47,7 @@ internal sealed class LoanImport(
             caller,
             project.Key,
             new LoanList(offer.LoanTerms, offer.Amount.Currency, on),
-            await BorrowerSearch.OfAsync(lender, list.Rows, people, index, members),
+            await BorrowerSearch.OfAsync(lender, list.Rows, people, index, members, form.Confirmed),
             DueDates.Of(null, null, lender.WorkingDays?.KeptFrom(on)),
             node.Verifiers.SignerOf(tenant).Did(),
             today
@@ -60,6 +60,7 @@ internal sealed class LoanImport(
         }
         await node.ListsAsync(tenant);
         (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
+        await KnownLoans.CompareAsync(node, tenant, rows, file.Stop);
         var guaranteed = await guarantors.ReadAsync(tenant, rows);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
@@ -113,18 +114,14 @@ internal sealed class LoanImport(
     private ReadRow Read(Run run, ListRow row)
     {
         if (row.IsNote)
-            return Ended(
-                LoanOutcomeOfImport.Ignored,
-                ImportFault.Invalid("row", row.Text, "This line " + "has a single value, so it was taken for a note.")
-            );
-        if (!row.HasAny("member", "phone", "name"))
-            return Ended(
-                LoanOutcomeOfImport.Ignored,
-                ImportFault.Invalid("row", row.Text, "This line names nobody, " + "so it was taken for a sum.")
-            );
-        if (row.IsSum && !row.HasAny("paidOutOn", "nextDueOn"))
-            return Ended(
-                LoanOutcomeOfImport.Ignored, ImportFault.Invalid("row", row.Text, "This line was taken for a sum."));
+            return EndOfSection("This line has a single value, so it was taken for a note.");
+        var hasDays = row["paidOutOn"].Any(char.IsDigit) || row["nextDueOn"].Any(char.IsDigit);
+        var isNamed = row.HasAny("member", "phone", "name");
+        if (!isNamed && (row.IsSum || !hasDays))
+            return EndOfSection("This line names nobody, so it was taken for a sum.");
+        if (row.IsSum && !hasDays)
+            return EndOfSection("This line was taken for a sum.");
+        run.Sums.ForEach(sum => sum.Add(row));
         if (run.Loans.NotRunning(row) is { } status)
             return Ended(LoanOutcomeOfImport.Ignored, status);
         var (borrower, nobody) = run.Borrowers.Find(row);
@@ -150,24 +147,31 @@ internal sealed class LoanImport(
                 + $"interest until the last instalment. Check the interest method and rate of the loan."));
         loan = earned;
         var import = ImportOf(run, key, loan, NobodysDid);
-        if (Preview(run, import) is not { } view)
+        if (Preview(import) is not { } imported)
             return Ended(LoanOutcomeOfImport.Refused, FaultOf(row, import));
-        var note = ListedInstalment.NoteOn(loan, view);
+        var view = LoanViews.On(imported, run.Today);
+        var payoff = (PayoffView)imported.Answer(new LoanQueries.GetPayoff(import.EntityId, loan.Opening.On));
+        var shown = Shown(row, view, loan, BorrowerName.Of(borrower), run.Today);
         return new ReadRow(import, new ImportedLoan(key, borrower, run.Project, loan.Amount, loan.PaidOutOn))
         {
-            Shown = Shown(row, view, loan, BorrowerName.Of(borrower), run.Today) with { InstalmentNote = note },
+            Shown = shown with { Payoff = payoff.Payoff, InstalmentNote = ListedInstalment.NoteOn(loan, view) },
         };
+
+        ReadRow EndOfSection(string why) =>
+            run.Sums.ConvertAll(sum => sum.EndWith(row)).Find(fault => fault is not null) is { } mismatch
+                ? Ended(LoanOutcomeOfImport.Refused, mismatch)
+                : Ended(LoanOutcomeOfImport.Ignored, ImportFault.Invalid("row", row.Text, why));
 
         ReadRow Ended(LoanOutcomeOfImport outcome, ImportFault reason) =>
             new(null, null) { Shown = new LoanImportRow(row.Line, row.Sheet, outcome) { Reason = reason } };
     }
 
-    /// <summary>The loan as it would be today; null if it cannot be imported.</summary>
-    private LoanView? Preview(Run run, LoanCommands.Import import)
+    /// <summary>The loan as it would be stored; null if it cannot be imported.</summary>
+    private Loan? Preview(LoanCommands.Import import)
     {
         var empty = Loan.Empty(import.EntityId);
         return empty.Decide(import, Meta(import)) is Decision<ILoanEvent>.Accepted { Events: var events }
-            ? LoanViews.On(events.Aggregate(empty, (loan, happened) => loan.Apply(happened)), run.Today)
+            ? events.Aggregate(empty, (loan, happened) => loan.Apply(happened))
             : null;
     }
 
@@ -215,7 +219,6 @@ internal sealed class LoanImport(
             InterestPaid = loan.InterestPaid,
             PenaltiesPaid = loan.PenaltiesPaid,
             Opening = loan.Opening,
-            Payoff = loan.Opening.Total,
             Outstanding = view.OutstandingAmount,
             DaysPastDue = view.DaysPastDue,
             NextDueOn = next?.Due,
@@ -395,5 +398,11 @@ internal sealed class LoanImport(
     )
     {
         public Dictionary<LoanKey, int> Seen { get; } = [];
+
+        public List<ColumnSum> Sums { get; } =
+        [
+            .. LoanList.Form.Columns.Where(column => column is { Value: ListValue.Amount, Name: not "instalment" })
+                .Select(column => new ColumnSum(column.Name!)),
+        ];
     }
 }

@@ -26,7 +26,7 @@ internal enum LoanOutcomeOfImport
 /// <param name="Line">Of the file or its sheet, from 1.</param>
 /// <param name="Sheet">Of a workbook, from 1.</param>
 /// <param name="Outcome">In a word.</param>
-internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome)
+internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome) : IImportRow
 {
     public LoanKey? LoanKey { get; init; }
 

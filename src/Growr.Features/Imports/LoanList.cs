@@ -209,6 +209,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
         RowsMax: 10_000
     )
     {
+        Numbers = ["member", "number"],
         Review = LoanColumns.Review,
         ReviewValues = FurtherColumns.Review,
         Readings = LoanColumns.Readings,

@@ -19,11 +19,13 @@ internal sealed class LoanNumbers(Func<string[], List<NamedLoan>> asWritten)
         if (LoansOf(number) is not [{ Borrower: var owner } loan])
             return Fault($"No single loan has the number {TypedText.Quoted(number)}. Correct it, or give only the "
                 + $"member number.");
-        var name = MemberList.NameOf(row);
-        return (member is not null ? member.Id == owner.Id : name is "" || MemberImports.IsSameName(owner.Name, name))
+        if (member is null)
+            return borrowers.Checked(owner, "loan", number, MemberList.NameOf(row)).Fault is { } doubt
+                ? (null, null, doubt)
+                : (owner, loan, null);
+        return member.Id == owner.Id
             ? (owner, loan, null)
-            : Fault($"{TypedText.Quoted(number)} belongs to {owner.Name}, and the row names "
-                + $"{TypedText.Quoted(member?.Name ?? name)}. Correct the one that is wrong.");
+            : Fault(new NameDoubt(Confirmation: null).Message(number, owner.Name, member.Name));
 
         (PersonEntry?, NamedLoan?, ImportFault?) Fault(string message) =>
             (null, null, new(Codes.NotFound, "loan", number, message));

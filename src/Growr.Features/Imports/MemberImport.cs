@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
@@ -14,7 +15,7 @@ namespace Growr.Features.Imports;
 /// <param name="Line">Of the file or its sheet, from 1.</param>
 /// <param name="Sheet">Of a workbook, from 1.</param>
 /// <param name="Outcome">In a word.</param>
-internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcome)
+internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcome) : IImportRow
 {
     /// <summary>The account; null for a refusal, and for a new member of a dry run.</summary>
     public ActorId? UserId { get; init; }
@@ -46,10 +47,14 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Branch { get; init; }
 
+    /// <summary>The branch in which the member is afterwards.</summary>
+    [JsonIgnore]
+    public int BranchNumber { get; init; }
+
     /// <summary>Whether a code goes to the phone.</summary>
     public bool IsInvited { get; init; }
 
-    /// <summary>The group that the list names; null if it was full, or the member stays in another one.</summary>
+    /// <summary>The group that the list names; null if it is full, or the member stays in another one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Group { get; init; }
 
@@ -57,9 +62,13 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
 
-    /// <summary>What is left out of a row that is taken.</summary>
+    /// <summary>What is left out of a row that is taken, and what it changes.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>The same in one text.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? Warning { get; init; }
+    public string? Warning => Warnings.IsEmpty ? null : string.Join(' ', Warnings);
 
     public override string ToString() => $"line {Line}: {Outcome}";
 }
@@ -105,9 +114,16 @@ internal sealed class MemberImport(
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
         var here = await people.AllAsync(caller.Tenant).Where(one => one.Type == UserType.Borrower).ToListAsync();
-        var numbered = here.Where(one => one.Status is not (UserStatus.Erased or UserStatus.Left))
-            .ToLookup(one => MemberImports.Canonical(one.ShownNumber));
-        var rows = Read(list, new MemberList(organization.Country), form.WithoutPhone, numbered);
+        var present = here.FindAll(one => one.Status is not (UserStatus.Erased or UserStatus.Left));
+        var reader = new MemberList(
+            organization.Country, present.ToLookup(one => one.Contact), new(form.Confirmed, organization.Currency));
+        var erased = here.Where(one => one.Status == UserStatus.Erased);
+        var roll = new Roll(
+            present.ToLookup(one => MemberImports.Canonical(one.ShownNumber)),
+            new(present.Select(one => one.Name), form.Confirmed),
+            await memberImports.ErasedAsync(caller.Tenant),
+            [.. erased.Select(one => MemberImports.Canonical(one.ShownNumber))]);
+        var rows = Read(list, reader, form.WithoutPhone, roll);
         if (form.WithoutPhone)
             FindNamesakes(here.ToLookup(one => MemberImports.NameKey(one.Name)), rows);
         await ReadDetailsAsync(organization, today, rows, form);
@@ -137,8 +153,7 @@ internal sealed class MemberImport(
     }
 
     /// <summary>Everybody who can be taken by what the list says, and by the numbers of the members here.</summary>
-    private static List<ReadRow> Read(
-        ListFile list, MemberList members, bool withoutPhone, ILookup<string, PersonEntry> numbered)
+    private static List<ReadRow> Read(ListFile list, MemberList members, bool withoutPhone, Roll roll)
     {
         var (phones, numbers) = (new Dictionary<string, int>(), new Dictionary<string, int>());
         var people = new HashSet<(string? Phone, string Name, string Number)>();
@@ -165,7 +180,12 @@ internal sealed class MemberImport(
                 return Ended(MemberOutcome.Refused, fault!);
             var number = member.Membership.Number is { } given ? MemberImports.Canonical(given) : "";
             var isAnother = people.Add((member.Phone?.Value, MemberImports.NameKey(member.Name), number));
-            var known = numbered[number].ToList() is [var only] ? only : null;
+            var known = roll.ByNumber[number].ToList() is [var only] ? only : null;
+            // By its phone, a row can still find somebody who was invited again.
+            if (known is null && (roll.ErasedShortNumbers.Contains(number)
+                || (member.Phone is null && roll.Erased.HasNumber(member.Membership.Number))))
+                return Ended(MemberOutcome.Refused, FaultOf(row, ErasedMembers.Refusal));
+            member = member with { Names = roll.Names };
             if (known is { Number: null } && member.Phone is not null
                 && !member.Forms.Any(form => form.Value == known.Contact))
                 return Ended(MemberOutcome.Refused, new(Codes.Duplicate, "number", row["number"],
@@ -243,7 +263,8 @@ internal sealed class MemberImport(
                 (row.Limit, fault) = LimitColumn.Read(row.Row);
             if (fault is null)
                 (row.Branch, fault) = BranchColumn.Read(row.Row, organization.BranchList());
-            row.Warning = columns.WarningOf(row.Row);
+            var phones = ListedPhones.WarningOf(row.Row["phone"], row.Member!.Phone?.Value, organization.Country);
+            row.Warnings = [phones, .. columns.WarningsOf(row.Row)];
             if (fault is null)
                 continue;
             row.Member = null;
@@ -255,6 +276,7 @@ internal sealed class MemberImport(
         Caller caller, List<ReadRow> rows, ImportForm form, Dictionary<ActorId, Money> ownLimits, bool isDryRun,
         CancellationToken stop)
     {
+        var places = new ListedGroups(await groups.ReadAsync(caller.Tenant, id: null, agent: null));
         foreach (var some in rows.Where(row => row.Member is not null).Chunk(MemberImports.AtOnce))
         {
             stop.ThrowIfCancellationRequested();
@@ -262,22 +284,9 @@ internal sealed class MemberImport(
             var fates = await memberImports.TakeAsync(
                 caller.Tenant, caller.User, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
-            {
-                var added = fate.Refusal is null ? row.Details : null;
-                if (added is not null && fate.User is { } user)
-                    added = await files.CompleteAsync(user, added, isDryRun);
-                var isSet = fate.User is { Id: var id } && ownLimits.TryGetValue(id, out var own) && own == row.Limit;
-                var limit = fate.Refusal is null && !isSet ? row.Limit : null;
-                var isMoved = row.Branch?.Number != (fate.User?.Branch ?? OfficeLists.HeadOffice);
-                var branch = fate.Refusal is null && isMoved ? row.Branch?.Name : null;
-                var isCompleted = (added, limit, branch) is not (null, null, null)
-                    && fate.Outcome == MemberOutcome.Known;
-                var shown = Shown(row, isCompleted ? fate with { Outcome = MemberOutcome.Completed } : fate, added);
-                var move = branch is not null && fate.Outcome == MemberOutcome.Known
-                    ? $"{shown.Name} moves to the branch {TypedText.Quoted(branch)}."
-                    : null;
-                row.Shown = shown with { GuaranteeLimit = limit, Branch = branch, Warning = shown.Warning ?? move };
-            }
+                row.Shown = fate.Refusal is null
+                    ? await CompleteAsync(row, fate, places.PlaceOf(row.Row, fate.User), ownLimits, isDryRun)
+                    : Shown(row, fate);
             if (!isDryRun)
                 await limits.SetAsync(caller.Tenant,
                 [
@@ -286,6 +295,45 @@ internal sealed class MemberImport(
                        select new LimitChange(row.Limit, row.Shown!.UserId),
                 ]);
         }
+    }
+
+    /// <summary>Fills the file of a member who is taken, and reports all that the row changes or cannot change.
+    /// </summary>
+    private async Task<MemberImportRow> CompleteAsync(
+        ReadRow row, MemberFate fate, GroupPlace place, Dictionary<ActorId, Money> ownLimits, bool isDryRun)
+    {
+        var shown = Shown(row, fate);
+        var listed = row.Details ?? new();
+        var before = row.Details is not null && fate.User is { } user
+            ? await files.CompleteAsync(user, listed, isDryRun)
+            : new();
+        var after = before.Or(listed);
+        var added = after == before ? null : after.Beyond(before);
+        var isSet = fate.User is { Id: var id } && ownLimits.TryGetValue(id, out var own) && own == row.Limit;
+        var limit = isSet ? null : row.Limit;
+        var branchBefore = fate.User?.Branch ?? OfficeLists.HeadOffice;
+        var branch = row.Branch?.Number == branchBefore ? null : row.Branch?.Name;
+        var isChanged = added is not null || limit is not null || branch is not null || place.IsNew;
+        string?[] warnings =
+        [
+            .. row.Warnings,
+            place.Warning,
+            branch is not null && fate.Outcome != MemberOutcome.New
+                ? $"{shown.Name} moves to the branch {TypedText.Quoted(branch)}."
+                : null,
+            UntakenValues.In(row.Row, row.Member!.Membership, shown.Membership!),
+            UntakenValues.In(row.Row, listed, after),
+        ];
+        return shown with
+        {
+            Outcome = isChanged && fate.Outcome == MemberOutcome.Known ? MemberOutcome.Completed : fate.Outcome,
+            Details = added,
+            GuaranteeLimit = limit,
+            Branch = branch,
+            BranchNumber = row.Branch?.Number ?? branchBefore,
+            Group = place.Group,
+            Warnings = [.. warnings.OfType<string>()],
+        };
     }
 
     // Also those who are there already, because an interrupted run may have left their loans behind.
@@ -304,11 +352,15 @@ internal sealed class MemberImport(
             var joined = await groups.JoinAsync(
                 tenant, some.First().Shown!.Group!, [.. some.Select(row => row.Shown!.UserId!.Value)]);
             foreach (var row in some.Where(row => !joined.Contains(row.Shown!.UserId!.Value)))
-                row.Shown = row.Shown! with { Group = null };
+                row.Shown = row.Shown! with
+                {
+                    Group = null,
+                    Warnings = row.Shown.Warnings.Add(ListedGroups.Full(row.Shown.Group!)),
+                };
         }
     }
 
-    private static MemberImportRow Shown(ReadRow row, MemberFate fate, FileDetails? added) =>
+    private static MemberImportRow Shown(ReadRow row, MemberFate fate) =>
         new(row.Row.Line, row.Row.Sheet, fate.Outcome)
         {
             UserId = fate.User?.Id,
@@ -317,19 +369,24 @@ internal sealed class MemberImport(
             CardNumber = fate.User?.CardNumber,
             HasNoPhone = fate.HasNoPhone,
             Membership = fate.User?.Membership ?? row.Member!.Membership,
-            Details = added,
-            Warning = fate.Refusal is null ? row.Warning : null,
             IsInvited = fate.IsInvited,
-            Group = fate.Refusal is null ? MemberList.GroupOf(row.Row) : null,
             Reason = fate.Refusal is { } refusal
-                ? new ImportFault(refusal.Code, refusal.Field!, row.Row[refusal.Field!], refusal.Message)
+                ? FaultOf(row.Row, refusal) with { Confirmation = fate.Confirmation }
                 : null,
         };
+
+    private static ImportFault FaultOf(ListRow row, Refusal refusal) =>
+        new(refusal.Code, refusal.Field!, row[refusal.Field!], refusal.Message);
 
     // Below the phones, a sum has at most how many members there are.
     private const int CountDigitsMax = 5;
 
     private const int PeopleAtOnce = 500;
+
+    /// <summary>Who is here, and who was erased. Growr's short number follows from an ID, which stays.</summary>
+    private sealed record Roll(
+        ILookup<string, PersonEntry> ByNumber, NameCheck Names, ErasedMembers Erased,
+        HashSet<string> ErasedShortNumbers);
 
     private sealed record ReadRow(ListRow Row, ImportedMember? Member)
     {
@@ -341,7 +398,7 @@ internal sealed class MemberImport(
 
         public NamedItem? Branch { get; set; }
 
-        public string? Warning { get; set; }
+        public string?[] Warnings { get; set; } = [];
 
         public MemberImportRow? Shown { get; set; }
     }

@@ -1,12 +1,15 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Imports;
 
 /// <summary>Reads the rows of a list of members.</summary>
 /// <param name="country">Whose national phone numbers are meant.</param>
-internal sealed partial class MemberList(string? country)
+/// <param name="byContact">The members who are here.</param>
+/// <param name="remarks">Asks about a row that may be no member's.</param>
+internal sealed partial class MemberList(string? country, ILookup<string, PersonEntry> byContact, RowRemarks remarks)
 {
     public static readonly ListForm Form = new(
         [
@@ -79,6 +82,7 @@ internal sealed partial class MemberList(string? country)
     )
     {
         Review = PersonHeadings.Review,
+        Numbers = ["number"],
     };
 
     /// <returns>The member, or why the row is not taken.</returns>
@@ -87,10 +91,12 @@ internal sealed partial class MemberList(string? country)
     {
         if (row.Problem is { } problem)
             return (null, ImportFault.Invalid("row", row.Text, problem));
-        if (Gone().IsMatch(TypedText.WithoutAccents(row["status"])))
+        if (IsGone(row["status"]))
             return Fault("status", row["status"],
                 $"The status {TypedText.Quoted(row["status"])} says that this person is not a member. Empty the cell "
                 + $"to import them anyway, for example because they still owe a loan.");
+        if (remarks.QuestionAbout(remarks.In(row).Where(cell => IsGone(cell.Value))) is { } doubt)
+            return (null, doubt);
         if (NameOf(row) is not { Length: > 0 and <= NameLengthMax } name)
             return Fault(
                 "name",
@@ -99,7 +105,7 @@ internal sealed partial class MemberList(string? country)
             );
         if (Given(row, "phone") is { } typed && PhoneFault(typed) is { } wrong)
             return (null, wrong);
-        var phone = Contact.Phone(Plain(row["phone"]), country);
+        var phone = PhoneOf(row["phone"], name);
         var (number, email) = (Given(row, "number"), Given(row, "email"));
         if (Cell.Of(row, "number").DecimalsFault is { } spoilt)
             return (null, spoilt);
@@ -133,12 +139,6 @@ internal sealed partial class MemberList(string? country)
         return (new ImportedMember(name, phone, forms, new Membership(number, since, email)), null);
     }
 
-    /// <summary>Null for what cannot be the name of a group.</summary>
-    public static string? GroupOf(ListRow row) =>
-        Given(row, "group") is { Length: <= Sheets.Groups.NameLengthMax } name
-            ? TypedText.OneLine(TypedText.Visible(name))
-            : null;
-
     public static string NameOf(ListRow row)
     {
         var whole = row["name"];
@@ -153,6 +153,17 @@ internal sealed partial class MemberList(string? country)
     public ImportFault NoPhone(ListRow row) => ImportFault.Invalid(
         "phone", row["phone"], $"The phone number is missing. A member signs in by it: write it like {Example}.");
 
+    private static bool IsGone(string cell) => Gone().IsMatch(TypedText.WithoutAccents(cell));
+
+    /// <summary>Of several numbers, one that is here counts, so that nobody gets a second account.</summary>
+    private Contact? PhoneOf(string cell, string name)
+    {
+        var phones = ListedPhones.In(cell, country).FindAll(phone => TypedPhone.IsMobile(phone.Value));
+        return phones.Find(phone => byContact[phone.Value].Any(owner => NameCheck.Fit(owner.Name, name)))
+            ?? phones.Find(phone => byContact.Contains(phone.Value))
+            ?? phones.FirstOrDefault();
+    }
+
     private ImportFault? PhoneFault(string typed)
     {
         if (Shortened().IsMatch(typed))
@@ -162,20 +173,13 @@ internal sealed partial class MemberList(string? country)
                 $"A spreadsheet has shortened {TypedText.Quoted(typed)}. "
                     + $"Format the column as text, and write the number like {Example}."
             );
-        if (Contact.Phone(Plain(typed), country) is { } phone)
-            return TypedPhone.IsMobile(phone.Value)
-                ? null
-                : ImportFault.Invalid("phone", typed, TypedPhone.NotMobile(typed, country));
-        var isSeveral =
-            typed.Split(['/', ',', ';', '&', '|']) is { Length: > 1 } parts
-            && parts.Any(part => Contact.Phone(part, country) is not null);
-        return ImportFault.Invalid(
-            "phone",
-            typed,
-            isSeveral
-                ? $"{TypedText.Quoted(typed)} has several numbers. Leave the one by which the member will sign in."
-                : $"{TypedText.Quoted(typed)} is not a phone number. Write it like {Example}."
-        );
+        var phones = ListedPhones.In(typed, country);
+        if (phones is [])
+            return ImportFault.Invalid(
+                "phone", typed, $"{TypedText.Quoted(typed)} is not a phone number. Write it like {Example}.");
+        return phones.Exists(phone => TypedPhone.IsMobile(phone.Value))
+            ? null
+            : ImportFault.Invalid("phone", typed, TypedPhone.NotMobile(typed, country));
     }
 
     private string Example => TypedPhone.Example(country);

@@ -35,8 +35,10 @@ internal sealed class RepaymentImport(
         await call.Node.ListsAsync(lender.Id);
         var index = await peopleIndex.LinkedAsync(lender.Id);
         var reader = new RepaymentList(
-            await BorrowerSearch.OfAsync(lender, list.Rows, people, peopleIndex, imports),
-            new(new IndexedLoans(index, lookup).NumberedAndLent), lender.Currency);
+            await BorrowerSearch.OfAsync(lender, list.Rows, people, peopleIndex, imports, form.Confirmed),
+            new(new IndexedLoans(index, lookup).NumberedAndLent),
+            new(form.Confirmed, lender.Currency),
+            lender.Currency);
         var rows = list.Rows.Select(reader.Read).ToList();
         var listed = rows.Select(row => row.Borrower?.Id).OfType<ActorId>().ToHashSet();
         var absent = call.ReadBranch(sent.Branch) is { } branch
@@ -111,8 +113,8 @@ internal sealed class RepaymentImport(
             return elsewhere;
         var unread = plan.Rows.FirstOrDefault(row => row is { Outcome: LoanOutcomeOfImport.Refused, Amount: null });
         if (transfer is null && sent.Total is null && unread is not null)
-            return Refusal.Invalid("transferTotal", $"The amount in line {unread.Line} cannot be read, so the list has "
-                + $"no sum. Correct it, or give the amount of the whole transfer.");
+            return Refusal.Invalid("transferTotal", $"Line {unread.Line} leaves it open how much money came, so the "
+                + $"list has no sum. Correct it, or give the amount of the whole transfer.");
         if (Money.Max(plan.Sum, used) is var needed && needed > total)
             return Refusal.Invalid("transferTotal", $"This list needs {needed}, but the transfer has only {total}. Ask "
                 + $"the payer for the rest, or for a corrected list.");

@@ -9,14 +9,14 @@ namespace Growr.Features.Imports;
 /// <param name="Line">Of the file or its sheet, from 1.</param>
 /// <param name="Sheet">Of a workbook, from 1.</param>
 /// <param name="Outcome">The money of a refused row stays in the undivided rest.</param>
-internal sealed record RepaymentImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome)
+internal sealed record RepaymentImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome) : IImportRow
 {
     public BorrowerName? Borrower { get; init; }
 
     /// <summary>The loan that the row names.</summary>
     public LoanKey? LoanKey { get; init; }
 
-    /// <summary>Null for a note or a sum, and for a row whose amount cannot be read.</summary>
+    /// <summary>Null for a note or a sum, and for a row that leaves it open how much money came.</summary>
     public Money? Amount { get; init; }
 
     /// <summary>What looks odd, and is taken all the same.</summary>

@@ -4,10 +4,20 @@ using Growr.Features.Registers;
 namespace Growr.Features.Imports;
 
 /// <summary>Reads the rows of a payer's list, in their order: whose money each is, or why it is nobody's.</summary>
-internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans, Currency currency)
+internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans, RowRemarks remarks, Currency currency)
 {
     public static readonly ListForm Form = new(
         [
+            new("status", ListValue.Text,
+                "=status, deduction status, payment status, repayment status, transaction status, =statut, =estado, "
+                + "=situacao, =hali",
+                "The status. Growr asks about one that does not say that the money was paid."),
+            new("type", ListValue.Text,
+                "=type, deduction type, type of deduction, transaction type, deduction name, type de retenue, =tipo, "
+                + "=concepto, =aina, aina ya makato",
+                "The kind of money. Growr asks about one that is not for a loan."),
+            new("currency", ListValue.Text, "=currency, =currency code, =ccy, =devise, =moneda, =moeda, =sarafu",
+                "The currency of the amount."),
             new(null, ListValue.Text,
                 "employer, company, department, bank, branch, salary, gross, net pay, balance, saving, share, date, "
                 + "month, period, type, loan amount, payroll no, payroll number, employeur, salaire, solde, epargne, "
@@ -26,13 +36,13 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
         ],
         [["member", "loan", "phone", "name", "lastName"], ["amount"]],
         "Member number, Name, Amount",
-        RowsMax: 20_000);
+        RowsMax: 20_000)
+    {
+        Numbers = ["member"],
+    };
 
     private readonly Dictionary<(ActorId, LoanKey?), int> _lines = [];
-
-    // A subtotal covers the rows since the top, a note or another sum. These are the sums above those places.
-    private readonly HashSet<long> _sectionStarts = [0];
-    private long _sum;
+    private readonly ColumnSum _sum = new("amount");
 
     /// <exception cref="StatementException">An amount can mean two things.</exception>
     public RepaymentImportRow Read(ListRow row)
@@ -52,14 +62,16 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
                 Reason = cell.Fault($"{cell.QuotedValue} is not an amount in {currency}. Write it like "
                     + $"{TypedAmount.Example(currency)}."),
             };
-        if (borrower is null && (row.IsSum || !isNamed) && _sectionStarts.Contains(_sum - amount.MinorUnits))
+        if (borrower is null && (row.IsSum || (!isNamed && _sum.IsSum(amount))))
             return EndOfSection("This line was taken for a sum.");
-        if (borrower is null && row.IsSum)
-            return EndOfSection($"This line was taken for a sum, but the lines above it do not add up to {amount}. "
-                + $"Check whether one is missing.");
         if (amount.IsZero)
             return Ignored("This line has no amount, so nothing is posted for it.");
-        _sum += amount.MinorUnits;
+        _sum.Add(row);
+        // Without its amount, because that may not be a part of the transfer.
+        var doubt = CurrencyFault(Cell.Of(row, "currency"))
+            ?? remarks.QuestionAbout(RepaymentWords.DoubtsIn(row, remarks.In(row), currency));
+        if (doubt is not null)
+            return read with { Reason = doubt };
         read = read with { Amount = amount, LoanKey = loan?.Key };
         if (borrower is null)
             return read with { Reason = nobody };
@@ -71,14 +83,22 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
                 : $"Line {_lines[(borrower.Id, loan?.Key)]} is for the same member. Their amounts are added.",
         };
 
-        RepaymentImportRow EndOfSection(string why)
-        {
-            _sectionStarts.Add(_sum);
-            return Ignored(why);
-        }
+        RepaymentImportRow EndOfSection(string why) =>
+            _sum.EndWith(row) is { } mismatch ? read with { Reason = mismatch } : Ignored(why);
 
         RepaymentImportRow Ignored(string why) =>
             read with { Outcome = LoanOutcomeOfImport.Ignored, Reason = ImportFault.Invalid("row", row.Text, why) };
+    }
+
+    private ImportFault? CurrencyFault(Cell cell)
+    {
+        var named = CurrencyNames.TryParse(cell.Value, currency, out var parsed)
+            ? parsed
+            : CurrencyNames.In(cell.Value, currency);
+        return !MemberList.IsGiven(cell.Value) || named == currency
+            ? null
+            : cell.Fault($"This line has the currency {cell.QuotedValue}, but the transfer is in {currency}. Correct "
+                + $"the line, or remove it.");
     }
 
     private bool TryAmount(ListRow row, out Money amount) => row.TryAmount("amount", out amount)

@@ -26,9 +26,10 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
         await call.Books.CaughtUpAsync();
         await call.Node.ListsAsync(lender.Id);
         var index = await call.Get<PeopleIndex>().LinkedAsync(lender.Id);
-        var members = await MembersAsync(call, index, [.. list.Rows.SelectMany(MentionsIn)]);
+        var members = await MembersAsync(call, index, [.. list.Rows.SelectMany(MentionsIn)], form.Confirmed);
         var loans = new IndexedLoans(index, call.Get<LoanLookup>());
-        var rows = ReaderOf(new(new(loans.Numbered), members, loans.ImportedAndOwed), today).Read(list.Rows);
+        var remarks = new RowRemarks(form.Confirmed, lender.Currency);
+        var rows = ReaderOf(new(new(loans.Numbered), members, loans.ImportedAndOwed), remarks, today).Read(list.Rows);
 
         // Until the loans have their rows, none of these people is erased, and no other loan takes an item.
         var people = await call.Get<People>().FindAsync(
@@ -50,7 +51,7 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
         };
     }
 
-    protected abstract SecurityList ReaderOf(ListedLoans loans, DateOnly today);
+    protected abstract SecurityList ReaderOf(ListedLoans loans, RowRemarks remarks, DateOnly today);
 
     protected virtual IEnumerable<Mention> MentionsIn(ListRow row) => [Mention.OfBorrower(row)];
 
@@ -60,14 +61,16 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
     protected abstract Task TakeAsync(Run run);
 
     /// <summary>Exports give a member without a number the short one.</summary>
-    private static async Task<BorrowerSearch> MembersAsync(Call call, IndexedPeople index, List<Mention> mentions)
+    private static async Task<BorrowerSearch> MembersAsync(
+        Call call, IndexedPeople index, List<Mention> mentions, Confirmations confirmed)
     {
         var meant = await BorrowerSearch.MeantByAsync(
             call.Organization, mentions, call.Get<People>(), call.Get<PeopleIndex>(), call.Get<MemberImports>());
         var numbered = mentions.Select(one => one.Number).Distinct().SelectMany(index.WithShortNumber);
         return new(
             meant.UnionBy(numbered, person => person.Id).Select(person => person with { Number = person.ShownNumber }),
-            call.Organization.Country);
+            call.Organization.Country,
+            confirmed);
     }
 
     /// <summary>One sending of a list. Its rows change as their outcomes become known.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Lending;
+using Growr.Actors.Statements;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Imports;
@@ -8,7 +9,7 @@ namespace Growr.Features.Imports;
 /// <param name="Line">Of the file or its sheet, from 1.</param>
 /// <param name="Sheet">Of a workbook, from 1.</param>
 /// <param name="Outcome">In a word.</param>
-internal sealed record SecurityImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome)
+internal sealed record SecurityImportRow(int Line, int Sheet, LoanOutcomeOfImport Outcome) : IImportRow
 {
     public LoanKey? LoanKey { get; init; }
 
@@ -30,6 +31,10 @@ internal sealed record SecurityImportRow(int Line, int Sheet, LoanOutcomeOfImpor
     /// <summary>Why it is not taken.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImportFault? Reason { get; init; }
+
+    /// <summary>The row of the file, if it has an item.</summary>
+    [JsonIgnore]
+    public ListRow? Listed { get; init; }
 
     public SecurityImportRow Refused(ImportFault reason) =>
         this with { Outcome = LoanOutcomeOfImport.Refused, Reason = reason };

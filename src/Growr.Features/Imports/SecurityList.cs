@@ -6,8 +6,10 @@ namespace Growr.Features.Imports;
 
 /// <summary>Reads what lists of guarantors and of collateral have in common: sums, statuses, loans and amounts.
 /// </summary>
-internal abstract partial class SecurityList(ListedLoans loans)
+internal abstract partial class SecurityList(ListedLoans loans, RowRemarks remarks)
 {
+    private readonly ColumnSum _sum = new("amount", groupedBy: "loan");
+
     /// <exception cref="StatementException">An amount or a date can mean two things.</exception>
     public List<SecurityImportRow> Read(IEnumerable<ListRow> listed)
     {
@@ -54,7 +56,8 @@ internal abstract partial class SecurityList(ListedLoans loans)
                 .Select(column => column with { Headings = $"{column.Headings}, =loan" }),
             .. RepaymentList.Form.Columns.Where(column => column.Name is "phone"),
             .. own,
-            .. RepaymentList.Form.Columns.Where(column => column.Name is not (null or "loan" or "phone" or "amount")),
+            .. RepaymentList.Form.Columns.Where(column =>
+                column.Name is "member" or "firstName" or "middleName" or "lastName" or "name"),
         ],
         [["loan", "member", "phone", "name", "lastName"], [.. needed], ["amount"]],
         example,
@@ -81,12 +84,15 @@ internal abstract partial class SecurityList(ListedLoans loans)
             return read.Refused(ImportFault.Invalid("row", row.Text, problem));
         var own = OwnColumns.Select(column => MemberList.Given(row, column)).OfType<string>().ToList();
         if (row.IsNote)
-            return Ignored("This line has a single value, so it was taken for a note.");
+            return EndOfSection("This line has a single value, so it was taken for a note.");
         if (own is [] ? row.IsSum || !row.HasAny("loan", "member", "phone", "name") : own.TrueForAll(Sum().IsMatch))
-            return Ignored("This line was taken for a sum.");
+            return EndOfSection("This line was taken for a sum.");
+        _sum.Add(row);
         if (MemberList.Given(row, "status") is { } status && !InForce().IsMatch(TypedText.WithoutAccents(status)))
             return Ignored($"The status {TypedText.Quoted(status)} does not say that this is in force. Empty the cell "
                 + $"to import it.");
+        if (remarks.QuestionAbout(remarks.In(row).Where(IsOver)) is { } doubt)
+            return read.Refused(doubt);
         var (loan, fault) = loans.Find(row);
         if (loan is null)
             return read.Refused(fault!);
@@ -101,9 +107,14 @@ internal abstract partial class SecurityList(ListedLoans loans)
                 + $"like {TypedAmount.Example(currency)}."));
         return ReadOwn(row, read with { Amount = amount }, loan);
 
+        SecurityImportRow EndOfSection(string why) =>
+            _sum.EndWith(row) is { } mismatch ? read.Refused(mismatch) : Ignored(why);
+
         SecurityImportRow Ignored(string why) =>
             read with { Outcome = LoanOutcomeOfImport.Ignored, Reason = ImportFault.Invalid("row", row.Text, why) };
     }
+
+    private static bool IsOver(Cell remark) => Over().IsMatch(TypedText.WithoutAccents(remark.Value));
 
     private static string WithoutZeros(string name) => name.All(char.IsAsciiDigit) ? name.TrimStart('0') : name;
 
@@ -116,4 +127,9 @@ internal abstract partial class SecurityList(ListedLoans loans)
     [GeneratedRegex(@"^(?:running|pledged|active?|actif|activ[oa]|current|open|valid|held|in force|en cours|vigente"
         + @"|hai)$", RegexOptions.IgnoreCase)]
     private static partial Regex InForce();
+
+    [GeneratedRegex(@"\b(?:released|discharged|returned|withdrawn|replaced|cancell?ed|expired|sold|auctioned|stolen"
+        + @"|deceased|declined|rejected|not signed|unsigned|liberee?|restituee?|annulee?|vendue?|liberad[oa]"
+        + @"|devuelt[oa]|anulad[oa]|vendid[oa]|imerudishwa|imeuzwa|amejitoa|amefariki)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Over();
 }

@@ -49,17 +49,15 @@ internal sealed class FileStore(GrowrNode node, AccountsStore store, AccountKeys
             .Select(row => row.UserId).FirstOrDefaultAsync()) is { } owner ? new ActorId(owner) : null;
     }
 
-    /// <summary>Fills the gaps in a member's details, and returns what it has added; null for nothing.</summary>
-    public Task<FileDetails?> CompleteAsync(User member, FileDetails more, bool isDryRun) =>
-        InTurnAsync<FileDetails?>(member.Id, async () =>
+    /// <summary>Fills the gaps in a member's details, and returns those that the file had before.</summary>
+    public Task<FileDetails> CompleteAsync(User member, FileDetails more, bool isDryRun) =>
+        InTurnAsync(member.Id, async () =>
         {
             var file = await OpenAsync(FileRow.OwnId(member.Id)) ?? FileContent.Empty;
             var details = file.Details.Or(more);
-            if (details == file.Details)
-                return null;
-            if (!isDryRun)
+            if (details != file.Details && !isDryRun)
                 await WriteAsync(member, file with { Details = details, Version = file.Version + 1 });
-            return details.Beyond(file.Details);
+            return file.Details;
         });
 
     /// <summary>Stores a file in its member's turn.</summary>

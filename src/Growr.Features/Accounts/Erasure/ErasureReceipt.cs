@@ -37,7 +37,9 @@ internal sealed record ErasureReceipt(ActorId UserId, DateTimeOffset ErasedAt, I
         [
             .. user.Type == UserType.Borrower ? (ReadOnlySpan<KeptData>)[new("loans and payments, without the person",
                 "accounting"), new("references of payments, reasons for dismissing unmatched money, and reasons and "
-                + "loan numbers from before release 1.2.0", "stored events are never rewritten")] : [],
+                + "loan numbers from before release 1.2.0", "stored events are never rewritten"),
+                new("keyed hashes of the member number, the name and the phone number",
+                    "an imported list must not bring the person back")] : [],
             .. user.Type == UserType.Investor ? (ReadOnlySpan<KeptData>)[new("investments under the user's ID, with "
                 + "contracts, messages and addresses for repayments", "accounting of the organizations"),
                 new("name and e-mail address at the new host of a lender that has moved",

@@ -32,6 +32,9 @@ internal sealed record ImportedMember(string Name, Contact? Phone, IReadOnlyList
     /// <summary>Null unless the office has said that members without a phone are meant.</summary>
     public Namesakes? Namesakes { get; init; }
 
+    /// <summary>Compares the name with that of a member who is here.</summary>
+    public NameCheck Names { get; init; } = new([], Confirmations.None);
+
     public override string ToString() => "imported member";
 }
 
@@ -54,4 +57,7 @@ internal sealed record MemberFate(
 {
     /// <summary>Whether the person has or gets a card. Of a refusal: whether a card would answer it.</summary>
     public bool HasNoPhone { get; init; }
+
+    /// <summary>Of a refusal: the key by which the sender can confirm the row.</summary>
+    public string? Confirmation { get; init; }
 }

@@ -106,7 +106,9 @@ internal sealed class MemberImports(
         if (numbered is not null && numbered != row)
             return Refused("number", OtherPhone(member.Membership.Number, users.Shown(numbered).SignsInWith));
         if (row is null)
-            return (new MemberFate(MemberOutcome.New), Add(db, tenant, member, known, number, locale));
+            return await IsErasedAsync(getsCard: false)
+                ? (Erased, null)
+                : (new MemberFate(MemberOutcome.New), Add(db, tenant, member, known, number, locale));
         if (OtherOwner(row, member, number) is not { } shared)
             return Complete(row, member, number);
         if (numbered is not null)
@@ -116,9 +118,9 @@ internal sealed class MemberImports(
         async Task<(MemberFate, UserRow?)> WithoutPhoneAsync()
         {
             if ((numbered ?? known.ById.GetValueOrDefault(member.Namesakes?.Same?.Value ?? "")) is { } same)
-                return users.Shown(same).Name is var owner && IsSameName(owner, member.Name)
-                    ? Complete(same, member, number)
-                    : Refused("name", $"Member {member.Membership.Number} is {owner}. Correct the number or the name.");
+                return OtherName(same, member) is { } other ? (other, null) : Complete(same, member, number);
+            if (await IsErasedAsync(getsCard: true))
+                return (Erased, null);
             if (number is null && member.Namesakes!.Exist)
                 return Refused("name", $"Somebody else is also called {member.Name}. A member without a phone then "
                     + $"needs a member number.");
@@ -129,6 +131,22 @@ internal sealed class MemberImports(
             db.Users.Add(added);
             return (new MemberFate(MemberOutcome.New) { HasNoPhone = true }, added);
         }
+
+        async Task<bool> IsErasedAsync(bool getsCard) =>
+            (known.Erased ??= await ErasedMembers.ReadAsync(db, keys, tenant)).Includes(member, getsCard);
+    }
+
+    /// <summary>The refusal if the account with a member's number has another name; otherwise null.</summary>
+    private MemberFate? OtherName(UserRow row, ImportedMember member)
+    {
+        var owner = users.Shown(row).Name;
+        var number = member.Membership.Number;
+        return member.Names.DoubtOf(new(row.Id), owner, member.Name) switch
+        {
+            null => null,
+            { Confirmation: null } => Fault("name", $"Member {number} is {owner}. Correct the number or the name."),
+            var doubt => Question(doubt, number ?? "", owner, member),
+        };
     }
 
     /// <summary>The refusal if the account with a member's phone number is somebody else's; otherwise null.</summary>
@@ -141,12 +159,13 @@ internal sealed class MemberImports(
         if (MembershipOf(row).Number is { } other && number is not null && row.MemberNumberHash != number)
             return Fault("number",
                 $"{phone} belongs to member {other}. A member who shares a phone needs a card instead.");
-        // A couple shares the family name too.
-        var isRelative = member.Namesakes is not null && (number is null || row.MemberNumberHash != number)
-            && Words(owner).Except(Words(member.Name)).Any() && Words(member.Name).Except(Words(owner)).Any();
-        return isRelative || !IsSameName(owner, member.Name)
-            ? Fault("name", $"{phone} belongs to {owner}. Correct the phone number, or write the name as it is here.")
-            : null;
+        return member.Names.DoubtOf(new(row.Id), owner, member.Name) switch
+        {
+            null => null,
+            { Confirmation: null } => Fault("name",
+                $"{phone} belongs to {owner}. Correct the phone number, or write the name as it is here."),
+            var doubt => Question(doubt, phone, owner, member),
+        };
     }
 
     private (MemberFate, UserRow?) Complete(UserRow row, ImportedMember member, string? number)
@@ -208,6 +227,9 @@ internal sealed class MemberImports(
         return true;
     }
 
+    public Task<ErasedMembers> ErasedAsync(TenantId tenant) =>
+        store.DoAsync(db => ErasedMembers.ReadAsync(db, keys, tenant));
+
     /// <summary>The members who have some numbers, however these are written.</summary>
     public Task<List<ActorId>> WithNumbersAsync(TenantId tenant, IEnumerable<string> numbers)
     {
@@ -241,9 +263,6 @@ internal sealed class MemberImports(
         );
     }
 
-    /// <summary>Whether two names have a word in common: offices write them in any order, and leave some out.</summary>
-    internal static bool IsSameName(string one, string other) => Words(one).Intersect(Words(other)).Any();
-
     /// <summary>The words of a name, whatever kind of space, dash or apostrophe is between them.</summary>
     internal static string[] Words(string name) =>
         string.Concat(TypedText.WithoutAccents(TypedText.Visible(name))
@@ -258,7 +277,16 @@ internal sealed class MemberImports(
     private static MemberFate Fault(string field, string message) =>
         new(MemberOutcome.Refused, Refusal: new Refusal(Codes.Duplicate, message) { Field = field });
 
+    private static MemberFate Question(NameDoubt doubt, string value, string owner, ImportedMember member) =>
+        Fault("name", doubt.Message(value, owner, member.Name)) with { Confirmation = doubt.Confirmation };
+
+    private static MemberFate Erased => new(MemberOutcome.Refused, Refusal: ErasedMembers.Refusal);
+
     private sealed record Known(
         Dictionary<string, UserRow> ByContact, HashSet<string> Taken, Dictionary<string, UserRow> ByNumber,
-        Dictionary<string, UserRow> ById);
+        Dictionary<string, UserRow> ById)
+    {
+        /// <summary>Read for the first new member.</summary>
+        public ErasedMembers? Erased { get; set; }
+    }
 }

@@ -81,6 +81,8 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
             var contact = row.Status == UserStatus.Left ? null : users.ContactOf(row);
             foreach (var door in contact is null ? [] : users.DoorsOf(row, contact))
                 db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, door).ToListAsync());
+            if (row.Type == UserType.Borrower)
+                await ErasedMembers.NoteAsync(db, keys, users.Shown(row), isErased: true);
             (row.Status, row.ErasedAt, row.Name, row.AgentId, row.LastLoginAt, row.Locale) = (next, clock.GetUtcNow(), keys.Seal(row, "name", ""), null, null, "");
             row.Branch = OfficeLists.HeadOffice;
             await users.StripAsync(db, row);

@@ -81,6 +81,7 @@ public sealed class PaperGuarantorTests : IAsyncLifetime
         await ImportAsync($"{_amina.Phone}: 3000");
         await Office.DoAsync(new ConfirmLoanChange(loan, 2), Office.SecondAdmin);
         Assert.Null((await ImportAsync($"{_amina.Phone}: 3000")).Warning);
+        Assert.Contains("other guarantors already", (await ImportAsync($"{_amina.Phone}: 2000")).GuarantorNote);
         Assert.Equal([GuaranteeStatus.Withdrawn, GuaranteeStatus.Running], await StatusesAsync());
         Assert.DoesNotContain("300.00", await TextsAsync());
 

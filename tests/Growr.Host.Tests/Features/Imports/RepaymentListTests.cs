@@ -4,6 +4,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Imports;
 using Growr.Features.Registers;
 using static Growr.Host.Tests.Support.Lender;
@@ -41,6 +42,22 @@ public sealed class RepaymentListTests
         "Amina 100|Barasa 100|nobody 100|nobody 300")]
     [InlineData("Member number,Amount|12,|13,0|13,-|Prepared by Grace", "-|-|-|-")]
     [InlineData("Member number,Amount|12,1OO|12,USD 5|12,1,500|12,#REF!|12,92233720368547758", "?|?|?|?|?")]
+    [InlineData("Member number,Name,Amount|12,Amina Wanjiku,100|12,Amina,100|12,Amina A. Otieno,100",
+        "nobody 100|Amina 100|Amina 100 !")]
+    [InlineData("ID,Name,Amount|13,Barasa Kiprop,100", "nobody 100")]
+    [InlineData("Loan number,Name,Amount|0077,Barasa Kiprop,100", "nobody 100")]
+    [InlineData("Member number,Name,Amount|12,Amina Otieno Were,100|15,Amina Otieno,100", "nobody 100|nobody 100")]
+    [InlineData("Member number,Phone,Amount|12,0722000013,100|12,0722999999,100|12,0722000012,100",
+        "nobody 100|nobody 100|Amina 100")]
+    [InlineData("Phone,Amount|0722999999 / 0722000012,100|0722000012 / 0722000013,100", "Amina 100|nobody 100")]
+    [InlineData("Member number,Amount,Status|12,100,Not deducted|12,100,On leave|13,100,Deducted|120,100,",
+        "?|?|Barasa 100|Chebet 100")]
+    [InlineData("Member number,Amount,Type|12,100,SHARES|12,100,Loan insurance|13,100,Loan repayment",
+        "?|?|Barasa 100")]
+    [InlineData("Member number,Amount,Deduction type|12,100,SHARES|13,100,LOAN", "?|Barasa 100")]
+    [InlineData("Member number,Amount,Currency|12,100,USD|12,KES 100,USD|13,100,Ksh", "?|?|Barasa 100")]
+    [InlineData("Member number,Amount,Remarks|12,100,not deducted|12,100,Savings|12,100,USD|13,100,March",
+        "?|?|?|Barasa 100")]
     public void Every_line_is_somebodys_or_nobodys_or_says_why_it_is_left_out(string list, string expected)
     {
         var rows = Read(list);
@@ -54,8 +71,8 @@ public sealed class RepaymentListTests
     }
 
     [Fact]
-    public void A_total_that_the_lines_do_not_reach_says_so() => Assert.Contains("do not add up to 300.00 KES",
-        Read("Name,Amount|Amina Otieno,100|Total,300")[1].Reason!.Message, StringComparison.Ordinal);
+    public void A_total_that_the_lines_do_not_reach_says_so() => Assert.Matches("300.00 KES.*100.00 KES",
+        Read("Name,Amount|Amina Otieno,100|Total,300")[1].Reason!.Message);
 
     [Theory]
     [InlineData("Member number,Amount,Savings|12,100,50", "Savings")]
@@ -120,8 +137,11 @@ public sealed class RepaymentListTests
                where numbers.Any(number => loan.Key == His && number == "0077" || IsShortNumber(number, loan.Key))
                select new NamedLoan(loan.Key, loan.Value, Kes("5000"), Today),
         ]);
-        var members = new BorrowerSearch([Amina, Barasa, Person("Chebet Rono", "0120")], "KE");
-        return [.. FileOf(list).Rows.Select(new RepaymentList(members, loans, Shillings).Read)];
+        var members = new BorrowerSearch(
+            [Amina, Barasa, Person("Chebet Rono", "0120"), Person("Amina Otieno Were", "0015")], "KE",
+            Confirmations.None);
+        var remarks = new RowRemarks(Confirmations.None, Shillings);
+        return [.. FileOf(list).Rows.Select(new RepaymentList(members, loans, remarks, Shillings).Read)];
     }
 
     private static bool IsShortNumber(string number, LoanKey key) =>

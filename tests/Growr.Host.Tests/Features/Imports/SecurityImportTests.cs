@@ -105,6 +105,9 @@ public sealed class SecurityImportTests(LedgerHouse house, ITestOutputHelper out
 
         Assert.Equal([.. Enumerable.Repeat(Codes.Duplicate, 4), null], rows.Select(row => row.Reason?.Code));
         Assert.Contains("is similar to \"Plot 12\"", rows[4].Warning);
+        await ImportAsync(lender, "Loan,Identifier,Value,Cover\nL-3,Z9,5,60%");
+        var known = RowsOf(await ImportAsync(lender, "Loan,Identifier,Value,Cover\nL-3,Z9,5,80%"))[0];
+        Assert.Contains("not taken: Cover \"80%\"", known.Warning);
         foreach (var taken in (string[])["KMFX 417Q", "Plot 12"])
             Assert.Equal("identifier",
                 (await lender.RefusalAsync(plot with { LoanKey = loans["L-3"], Identifier = taken })).Field);

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Imports;
 using Growr.Features.Registers;
 using static Growr.Host.Tests.Support.Lender;
@@ -53,6 +54,7 @@ public sealed class SecurityListTests
     [InlineData("L-3,,99,,100", "No member has the number")]
     [InlineData("L-3,,14.0,,100", "added decimals")]
     [InlineData("L-3,,14,Amina Otieno,100", "belongs to Chebet Rono")]
+    [InlineData("L-3,,14,Chebet Kiprop,100", "the same person")]
     [InlineData("L-3,,,,100", "names no guarantor")]
     [InlineData("L-3,12,14,,100", "belongs to Barasa Wafula")]
     [InlineData("L-9,,14,,100", "No single loan")]
@@ -118,6 +120,14 @@ public sealed class SecurityListTests
         Items($"Loan,Identifier,Value,Valued on,Cover|{lines}"), row => Assert.Contains(reason, row.Reason?.Message));
 
     [Fact]
+    public void A_total_that_the_lines_do_not_reach_is_a_problem() => Assert.Equal(
+        "2:New 3:Refused", OutcomesOf(Items("Loan,Identifier,Value|L-3,A1,68000|Total,,90000")));
+
+    [Fact]
+    public void A_remark_that_an_item_is_gone_is_asked_about() => Assert.Equal(
+        "2:Refused 3:New", OutcomesOf(Items("Loan,Identifier,Value,Remarks|L-3,A1,5,Released|L-3,A2,5,In the safe")));
+
+    [Fact]
     public void Each_meaning_that_the_page_offers_for_a_column_is_understood() =>
         Assert.All((ListForm[])[GuarantorList.Form, ItemList.Form], form => Assert.Equal(
             form.Meanings.Select(one => one.Contains),
@@ -128,10 +138,12 @@ public sealed class SecurityListTests
         string.Join(' ', rows.Select(row => $"{row.Line}:{row.Outcome}"));
 
     private static List<SecurityImportRow> Guarantors(string list) =>
-        new GuarantorList(Loans()).Read(FileOf(list, GuarantorList.Form).Rows);
+        new GuarantorList(Loans(), Remarks).Read(FileOf(list, GuarantorList.Form).Rows);
 
     private static List<SecurityImportRow> Items(string list) =>
-        new ItemList(Loans(), Today).Read(FileOf(list, ItemList.Form).Rows);
+        new ItemList(Loans(), Remarks, Today).Read(FileOf(list, ItemList.Form).Rows);
+
+    private static RowRemarks Remarks => new(Confirmations.None, Kes("1").Currency);
 
     private static ListedLoans Loans()
     {
@@ -141,7 +153,8 @@ public sealed class SecurityListTests
                select new NamedLoan(new(loan.Number), loan.Borrower, Kes("6000"), PaidOutOn),
         ];
         return new(new(numbers => all.FindAll(loan => numbers.Contains(loan.Key.Value))),
-            new([Amina, Barasa, Chebet], "KE"), borrower => all.FindAll(loan => loan.Borrower == borrower));
+            new([Amina, Barasa, Chebet], "KE", Confirmations.None),
+            borrower => all.FindAll(loan => loan.Borrower == borrower));
     }
 
     private static ListFile FileOf(string list, ListForm form) => ListFile.Read(

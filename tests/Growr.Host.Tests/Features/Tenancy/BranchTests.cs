@@ -37,6 +37,18 @@ public sealed class BranchTests(LedgerHouse house)
     private Lender Lender => house.Lender;
 
     [Fact]
+    public async Task The_preview_of_a_list_shows_each_members_branch()
+    {
+        await (await house.FoundAsync()).WithBranchesAsync();
+        var browser = await PageClient.OfAsync(house.Api, (await Lender.AdminAsync(by: Lender.Operator)).User);
+
+        var preview = await browser.UploadAsync(
+            ImportedOffice.Members, "import", "Name,Phone,Branch\nRose Auma,0733110001,Awasi\nEve Moraa,0733110002,");
+
+        Assert.Equal(["Branch", "Awasi", "Ahero"], ImportedOffice.RowsOf(preview).Select(row => row.Split('|')[3]));
+    }
+
+    [Fact]
     public async Task A_list_gives_members_their_branches_and_every_list_can_be_narrowed_to_one()
     {
         var payroll = await OpenAsync();

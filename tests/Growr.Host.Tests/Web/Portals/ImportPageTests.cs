@@ -13,6 +13,21 @@ public sealed class ImportPageTests(LendingHouse house)
 
     private static Task<ImportedOffice>? _unchanged;
 
+    [Fact]
+    public async Task A_repaired_list_counts_the_members_who_are_updated_apart_from_the_new_ones()
+    {
+        var office = await OpenAsync(house, "Repaired");
+        const string list = "M/No.,Name,Phone\n0045,Rose Auma,0722558001\n0046,Eve Moraa,0722558002";
+        var asked = await office.Admin.UploadAsync(Members, "import", list);
+        await office.TakeAsync(Members, await office.ExplainAsync(Members, asked, "Something else"));
+
+        asked = await office.Admin.UploadAsync(Members, "import", $"{list}\n0047,Ann Wekesa,0722558003");
+        var preview = await office.ExplainAsync(Members, asked, "The member number");
+
+        Assert.Matches(@"To import\s*1\s*To update\s*2", preview.Text);
+        preview.Says("Import 1 and update 2");
+    }
+
     [Theory]
     [InlineData("loans-right", null, Right)]
     [InlineData("loans-principal-paid", null, "|87.00|15,000.00")]

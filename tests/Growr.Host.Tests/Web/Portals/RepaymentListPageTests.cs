@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Wording;
 using Growr.Features.Imports;
@@ -44,6 +45,27 @@ public sealed class RepaymentListPageTests(LedgerHouse house)
         await LedgerHouse.RefusesAsync("NOT_FOUND", stranger.Lender.AskAsync(new ListDeductions(dueBy, group.Id)));
         await LedgerHouse.RefusesAsync(
             "FORBIDDEN", lender.AskAsync(new ListDeductions(dueBy, group.Id), lender.Agent.Caller));
+    }
+
+    [Fact]
+    public async Task Doubtful_lines_are_asked_about_and_count_only_when_they_are_ticked()
+    {
+        var payroll = await Payroll.OpenAsync(await house.FoundAsync(), house.Today);
+        var admin = await BrowserAsync(payroll.Lender);
+        const string list = "Member number,Name,Amount,Status\n12,Amina Wanjiku,1000,Deducted\n"
+            + "13,Barasa Wafula,1000,Not deducted\n14,Chebet Rono,700,Deducted";
+
+        var asked = await admin.UploadAsync(Page, "import", list, "proof=FT1", $"valueDate={payroll.PaidOn:O}");
+        asked.Says("Line 3 leaves it open how much money came");
+        asked = await admin.UploadAsync(
+            Page, "import", list, "proof=FT1", $"valueDate={payroll.PaidOn:O}", "transferTotal=1700");
+        asked.Says("Confirm that they are the same person");
+        var first = Regex.Match(asked.Html, "name=\"answer-0\" value=\"([^\"]+)\"").Groups[1].Value;
+        var preview = await admin.PostAsync(Page, asked.Form("answer:lines", $"answer-0={first}"));
+
+        Assert.DoesNotContain("the same person", preview.Text);
+        preview.Says("Confirm that such lines count");
+        Assert.Matches(@"To loans\D+1,700\.00", preview.Text);
     }
 
     [Fact]

@@ -61,6 +61,7 @@ internal sealed record ImportChoices(
         DateOrder = Answered<DateOrder>("dateOrder"),
         DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
         Renamed = Renamed,
+        Confirmed = new(Answers.Where(one => one.Value == Confirmed).Select(one => one.Key)),
         CanAnswer = true,
         ProjectKey = Project,
         On = On,
@@ -68,6 +69,9 @@ internal sealed record ImportChoices(
 
     private T? Answered<T>(string hint) where T : struct, Enum =>
         Enum.GetValues<T>().Cast<T?>().FirstOrDefault(one => $"{one}" == Answers.GetValueOrDefault(hint));
+
+    /// <summary>The answer to a doubt about rows, beside its key.</summary>
+    public const string Confirmed = "confirmed";
 
     /// <summary>The value of a column's field that leaves it out. An empty one changes nothing.</summary>
     public const string LeftOut = "-";
