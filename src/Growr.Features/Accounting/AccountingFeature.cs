@@ -1,5 +1,7 @@
+using Growr.Features.Accounting.Upgrades;
 using Growr.Features.Core.Store;
 using Growr.Features.Tenancy;
+using Growr.Features.Upgrades;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Accounting;
@@ -11,6 +13,7 @@ internal sealed class AccountingFeature : IFeature
         .Service<Ledger>().Service<Months>().Service<MonthCheckpoints>().Job<MonthHashes>().Exported<MonthsFile>()
         .Travels(Fate.GoesBack, "closed_months").Travels(Fate.Stays, "provision_tables")
         .OffsetColumn("closed_months", "Offset")
+        .UpgradeStep("columns-of-closed-months", EarlierColumns.KeepAsync)
         .Service<IMoneyAccounts, MoneyAccounts>()
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
         {

@@ -26,6 +26,9 @@ internal sealed class MonthRow
     /// <summary>The release whose rules gave its figures; null for 1.2.0.</summary>
     public string? Rules { get; init; }
 
+    /// <summary>Of its exports; null until the upgrade from a release before 2.1.0 has set them.</summary>
+    public OptionalColumns? Columns { get; init; }
+
     /// <summary>The table of provisions, as JSON.</summary>
     public required string Provisions { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Accounting;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -35,6 +36,20 @@ internal sealed class Months(AccountsStore store)
                HasEarlierJournal = row.Rules is null or MonthRow.RulesWithoutEarnings or MonthRow.RulesWithMistakes,
            },
     ];
+
+    /// <summary>The optional columns of an export that ends on a day: those of its closing, or else today's.</summary>
+    public async Task<OptionalColumns> ColumnsAsync(Organization lender, DateOnly until)
+    {
+        var month = new DateOnly(until.Year, until.Month, 1).DayNumber;
+        var closed = await store.DoAsync(db =>
+            Of(db, lender.Id).Where(row => row.Month >= month).Select(row => row.Columns).FirstOrDefaultAsync());
+        return closed ?? ColumnsOf(lender);
+    }
+
+    public static OptionalColumns ColumnsOf(Organization lender) =>
+        (lender.BranchList().HasSeveral ? OptionalColumns.Branch : OptionalColumns.None)
+        | (lender.BankList().HasSeveral ? OptionalColumns.BankAccount : OptionalColumns.None)
+        | (lender.PurposeList().Items.IsEmpty ? OptionalColumns.None : OptionalColumns.Purpose);
 
     public async Task<ProvisionTable> TableAsync(TenantId tenant) =>
         await store.DoAsync(db => db.Set<ProvisionRow>().FindAsync(tenant.Value).AsTask()) is { } row

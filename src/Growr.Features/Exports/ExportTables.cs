@@ -57,7 +57,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 ledger.ReadAsync(call.Organization, from, until, stop, new() { Branch = view.Branch })),
             _ => Balances(await BalancesAsync()),
         };
-        return table.Without(tables._office.Unused);
+        return table.Without(OfficeColumns.Unused(await call.Get<Months>().ColumnsAsync(call.Organization, until)));
 
         // The cash basis moves lines within each posting, so it cannot be made from the sums of a report.
         async Task<List<AccountBalance>> BalancesAsync() =>

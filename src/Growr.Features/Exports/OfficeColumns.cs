@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
 
 namespace Growr.Features.Exports;
 
@@ -9,11 +10,12 @@ internal sealed class OfficeColumns(Organization lender)
 
     private readonly NamedList _branches = lender.BranchList(), _purposes = lender.PurposeList();
 
-    public IEnumerable<string> Unused =>
+    /// <summary>The headings of the optional columns that an export lacks.</summary>
+    public static IEnumerable<string> Unused(OptionalColumns used) =>
     [
-        .. _branches.HasSeveral ? [] : (string[])[Branch],
-        .. lender.BankList().HasSeveral ? [] : (string[])[BankAccount],
-        .. _purposes.Items.IsEmpty ? (string[])[Purpose] : [],
+        .. used.HasFlag(OptionalColumns.Branch) ? [] : (string[])[Branch],
+        .. used.HasFlag(OptionalColumns.BankAccount) ? [] : (string[])[BankAccount],
+        .. used.HasFlag(OptionalColumns.Purpose) ? [] : (string[])[Purpose],
     ];
 
     public string? BranchOf(int number) => _branches.Find(number)?.Name;

@@ -4,6 +4,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
 using Growr.Features.Guarantees;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -34,7 +35,7 @@ internal sealed class RegisterTables(Call call, ListReader lists, LedgerView vie
             "collateral" => tables.Collateral(),
             _ => await tables.HeldAsync(),
         };
-        return table.Without(tables._office.Unused);
+        return table.Without(OfficeColumns.Unused(Months.ColumnsOf(call.Organization)));
     }
 
     /// <summary>Its headings are those of the import.</summary>

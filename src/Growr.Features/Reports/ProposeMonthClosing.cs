@@ -68,6 +68,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         Offset = count.Period.Offset,
         FundingBlocks = count.Period.FundingBlocks,
         Rules = MonthRow.PresentRules,
+        Columns = Months.ColumnsOf(call.Organization),
         Provisions = Months.Write(count.Period.Table),
         Report = Months.Write(count.Report),
         Postings = Months.WritePostings(count.Postings),

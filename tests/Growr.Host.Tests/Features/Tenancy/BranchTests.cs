@@ -6,6 +6,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Imports;
+using Growr.Features.Exports;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
@@ -95,6 +96,24 @@ public sealed class BranchTests(LedgerHouse house)
             from name in (string[])["journal", "loans", "payments", "balances", "risk"]
             from branch in (int?[])[null, Awasi, Katito]
             select Lender.CsvAsync(name, house.MonthEnd, branch)));
+    }
+
+    [Fact]
+    public async Task A_month_that_was_closed_before_there_were_branches_keeps_its_columns()
+    {
+        await house.FoundAsync();
+        await Payroll.OpenAsync(Lender, house.Today);
+        await house.PassMonthEndAsync();
+        await house.CloseMonthAsync();
+        var closed = await ClosedAsync();
+
+        await Lender.WithBranchesAsync();
+
+        Assert.Equal(closed, await ClosedAsync());
+        Assert.Contains(",Branch", await Lender.CsvAsync("journal", house.Today));
+
+        Task<string[]> ClosedAsync() =>
+            Task.WhenAll(ExportTables.Names.Select(name => Lender.CsvAsync(name, house.MonthEnd)));
     }
 
     [Fact]
