@@ -2,6 +2,7 @@
 (function () {
   'use strict'
   var role = document.body.getAttribute('data-role')
+  var person = document.body.getAttribute('data-person') || ''
 
   // A browser cannot go back to the answer of a form. In its history, a refusal becomes the page that has the form.
   if (document.getElementById('problem')) history.replaceState(null, '', location.href)
@@ -94,19 +95,16 @@
     if (!canKeepPages || !isEndAsked() || !lock()) return
     event.preventDefault()
     if (tabs) tabs.postMessage('')
-    Promise.all([keepLock(), dropSheets(''), caches.delete('growr')]).then(endSession, endSession)
+    Promise.all([keepLock(), drop(/^(growr|sheets)/)]).then(endSession, endSession)
   })
 
   if (!canKeepPages) return
-  // The pages of collection sheets go at signing out, and when another person signs in. A session that only ends
-  // leaves them, because their agent may be on the way to the meeting.
-  function dropSheets (kept) {
+  function drop (kind, kept) {
     return caches.keys().then(function (names) {
-      var others = names.filter(function (name) { return /^sheets\//.test(name) && name !== 'sheets/' + kept })
+      var others = names.filter(function (name) { return kind.test(name) && name !== kept })
       return Promise.all(others.map(function (name) { return caches.delete(name) }))
     })
   }
-  if (role) dropSheets(document.body.getAttribute('data-person'))
 
   // Replaces all that the page shows. It returns false on a page that belongs to nobody.
   function lock () {
@@ -151,23 +149,43 @@
     })
   }
   var tabs = window.BroadcastChannel && new BroadcastChannel('signed-out')
-  if (tabs) tabs.onmessage = lock
+  if (tabs) tabs.onmessage = function (event) { if (!person || event.data !== person) lock() }
   addEventListener('pageshow', resumeSigningOut)
   addEventListener('online', resumeSigningOut)
 
-  // Phones are shared, so a borrower's offline pages go when anybody else comes. Clear-Site-Data would delete wallets.
-  // They also go with their language.
-  var person = role === 'Borrower' ? document.body.getAttribute('data-person') + document.documentElement.lang : ''
-  var isSame = person && localStorage.getItem('person') === person
-  var emptied = isSame ? Promise.resolve() : caches.delete('growr').then(function () {
-    localStorage.setItem('person', person)
+  // A copy gives way to the node's answer, unless that would lose what was typed.
+  var worker = navigator.serviceWorker
+  var isTypedIn = false
+  addEventListener('input', function () { isTypedIn = true })
+  worker.onmessage = function () { if (!isTypedIn) location.reload() }
+  if (document.querySelector('[data-why=slow]:not([hidden])')) worker.controller.postMessage('')
+  if (document.querySelector('.offline:not([hidden])')) return
+
+  // Phones are shared, so what was kept or is still open for one person goes when another comes. A borrower's pages
+  // also go with their language. Sheets outlast a session, because their agent may be on the way to the meeting.
+  // Clear-Site-Data would delete wallets.
+  var own = role === 'Borrower' && 'growr/' + person + '/' + document.documentElement.lang
+  var emptied = Promise.all([drop(/^growr/, own), person && drop(/^sheets/, 'sheets/' + person)])
+    .then(function () { return caches.delete('newcomer') })
+  if (person) localStorage.setItem('person', person)
+  if (person && tabs) tabs.postMessage(person)
+  addEventListener('pageshow', function (event) {
+    if (event.persisted && localStorage.getItem('person') !== person) lock()
   })
-  if (!person) return
-  navigator.serviceWorker.register('offline.js', { scope: 'my' })
-  // The worker sees requests only from the second page on.
-  if ((isSame && navigator.serviceWorker.controller) || !document.querySelector('[data-due]')) return
+  // A worker that a phone still has for one portal would not see a sign-in.
+  if (worker.controller) {
+    worker.getRegistration().then(function (used) {
+      if (!used || !/\/(my|office)$/.test(used.scope)) return
+      worker.register('offline.js').then(function () { used.unregister() })
+    })
+  }
+  if (!own) return
+  worker.register('offline.js')
   var files = [].map.call(document.querySelectorAll('link, script'), function (file) { return file.href || file.src })
-  emptied
-    .then(function () { return caches.open('growr') })
-    .then(function (cache) { return cache.addAll(files.concat(location.pathname)) })
+  emptied.then(function () { return caches.open(own) }).then(function (cache) {
+    // The worker keeps a page only if this cache was there before.
+    return cache.match(location.pathname, { ignoreVary: true }).then(function (kept) {
+      if (!kept && document.querySelector('[data-due]')) return cache.addAll(files.concat(location.pathname))
+    })
+  })
 })()

@@ -161,7 +161,7 @@ async function keptIds () {
 
 async function keepAll (ids) {
   if (!canKeepPages || ids.length === 0) return
-  await navigator.serviceWorker.register('offline.js', { scope: 'office' })
+  await navigator.serviceWorker.register('offline.js')
   await navigator.serviceWorker.ready
   for (const id of ['', ...ids]) await keep(addressOf(id))
 }

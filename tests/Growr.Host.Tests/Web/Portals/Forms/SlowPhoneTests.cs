@@ -49,10 +49,12 @@ public sealed class SlowPhoneTests(Chromium chromium) : IAsyncLifetime
         await _phone.FollowAsync("KES\u00a01,000");
         await _phone.SeesAsync("Apply for {0}", Kes("1000"));
 
-        AnswerInFourSeconds();
+        var answer = HoldAnswers();
         await Page.GoBackAsync();
         Assert.Matches(@"^The network is slow\. This is a copy from 12.Jan.2026, \d\d:\d\d\.$",
             await _phone.ReadAsync(".offline"));
+        answer.SetResult();
+        await Assertions.Expect(Page.Locator(".offline")).ToBeHiddenAsync(Patiently);
         AnswerInFourSeconds();
         await _phone.FollowAsync("KES\u00a0100,000");
         await _phone.SeesAsync("Apply for {0}", Kes("100000"));
@@ -71,6 +73,8 @@ public sealed class SlowPhoneTests(Chromium chromium) : IAsyncLifetime
         await OpenAndKeepAsync(quote);
         _line.BeforeAnswer = () => Task.FromResult(_line.IsCut = true);
         await _phone.SendAsync("apply", "consent=yes");
+        await _phone.SeesAsync(
+            "The connection was lost. What you sent may have arrived, so check before you repeat it.");
 
         await _phone.GoAsync(quote);
         await _phone.SeesAsync("No network.");
@@ -82,6 +86,63 @@ public sealed class SlowPhoneTests(Chromium chromium) : IAsyncLifetime
         Assert.Single((await _lender.AskAsync(new ListLoans())).Edges);
         await UntilAsync($"(await (await caches.match('{quote}', {{ ignoreVary: true }}))?.text())"
             + "?.includes('Another application is open.')");
+    }
+
+    [Fact]
+    public async Task The_next_member_on_a_shared_phone_sees_nothing_that_was_kept_for_the_first()
+    {
+        await _lender.LendAsync(_member);
+        var next = await _lender.BorrowerAsync("Baraka Otieno");
+        await OpenAndKeepAsync("my/record");
+        await OpenAndKeepAsync("my");
+        await _phone.SeesAsync("Halima Njeri");
+        var firstTab = await Page.Context.NewPageAsync();
+        await firstTab.GotoAsync("/my");
+        await _phone.GoAsync("sign-in");
+
+        _line.BeforeAnswer = () => Task.Delay(TimeSpan.FromSeconds(4), TestContext.Current.CancellationToken);
+        await _phone.SendAsync("phone", $"phone={next.Phone}", $"pin={Pin}");
+        var seen = await _phone.TextAsync();
+        await _phone.GoAsync("my/record");
+        seen += await _phone.TextAsync();
+
+        Assert.Contains("Baraka Otieno", seen);
+        Assert.DoesNotContain("Halima Njeri", seen);
+        await Assertions.Expect(firstTab.Locator("body")).Not.ToContainTextAsync("Halima Njeri");
+        Assert.DoesNotContain("Halima Njeri", await Page.EvaluateAsync<string>(EverythingKept));
+    }
+
+    [Fact]
+    public async Task A_copy_gives_way_to_the_answer_unless_something_was_typed_into_it()
+    {
+        await OpenAndKeepAsync("my");
+        await _phone.SeesAsync("You have no loan yet.");
+        await OpenAndKeepAsync(Offer);
+        await _lender.LendAsync(_member);
+
+        var answer = HoldAnswers();
+        await _phone.GoAsync("my");
+        await _phone.SeesAsync("The network is slow.");
+        answer.SetResult();
+        await Assertions.Expect(Page.Locator(".offline")).ToBeHiddenAsync(Patiently);
+        await Assertions.Expect(Page.Locator("[data-due]")).ToBeVisibleAsync();
+
+        answer = HoldAnswers();
+        await _phone.GoAsync(Offer);
+        await Page.EvaluateAsync("navigator.serviceWorker.addEventListener('message', () => { window.isTold = true })");
+        await _phone.FillAsync("quote", "amount=2500");
+        answer.SetResult();
+        await UntilAsync("window.isTold");
+        Assert.Equal("2500", await Page.InputValueAsync("form[data-name=quote] [name=amount]"));
+    }
+
+    private static LocatorAssertionsToBeHiddenOptions Patiently => new() { Timeout = 30_000 };
+
+    private TaskCompletionSource HoldAnswers()
+    {
+        var answer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _line.BeforeAnswer = () => answer.Task;
+        return answer;
     }
 
     private void AnswerInFourSeconds()
@@ -98,4 +159,13 @@ public sealed class SlowPhoneTests(Chromium chromium) : IAsyncLifetime
 
     private Task UntilAsync(string condition) =>
         Wait.UntilAsync(() => Page.EvaluateAsync<bool>($"async () => Boolean({condition})"));
+
+    private const string EverythingKept = """
+        async () => {
+          let texts = ''
+          for (const name of await caches.keys())
+            for (const page of await (await caches.open(name)).matchAll()) texts += await page.text()
+          return texts
+        }
+        """;
 }
