@@ -62,6 +62,11 @@ public sealed record Statement
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Notes { get; init; }
 
+    /// <summary>Of the contact that the lender has for the investor; null without one, and before release 2.1.0.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ContactHash { get; init; }
+
     /// <summary>The actions that the lender takes beyond those of release 1.2.0. Unknown names are ignored.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Actions { get; init; }
@@ -114,7 +119,7 @@ public sealed record Statement
         && Entries.DistinctBy(entry => entry.Key).Count() == Entries.Count
         && Intents.All(IsWellFormed) && Entries.All(IsWellFormed) && (Returns is null || IsWellFormed(Returns))
         && (Approvals is null || IsWellFormed(Approvals)) && Risk?.AtRiskPercent is not (< 0 or > 100)
-        && Terms?.Fault() is null && (Health is null || IsWellFormed(Health))
+        && Terms?.Fault() is null && (Health is null || IsWellFormed(Health)) && ContactHash?.Length is null or 64
         && Amounts().All(amount => amount.Currency == currency && !amount.IsNegative)
         && Amounts().Sum(amount => (decimal)amount.MinorUnits) <= MinorUnitsMax;
 

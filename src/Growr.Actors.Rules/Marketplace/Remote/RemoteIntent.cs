@@ -64,6 +64,14 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateOnly? WaivedUntil { get; init; }
 
+    /// <summary>The acceptances and changes of details that the lender took, oldest first; null without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<RemoteStep>? Details { get; init; }
+
+    /// <summary>The first contact that the lender stated in this round; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FirstContactHash { get; init; }
+
     /// <summary>Whether anything has happened yet.</summary>
     [JsonIgnore]
     public bool Exists => Step is not null || Refusal is not null || Kept is not null;
@@ -123,8 +131,12 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     public RemoteIntent Apply(IRemoteIntentEvent @event) => @event switch
     {
         StepOpened opened => this with { Step = opened.Step, Refusal = null },
-        StepEnded { Refusal: null } when Step!.Action is RemoteAction.AcceptInvitation or RemoteAction.SignContract =>
+        StepEnded { Refusal: null } when Step!.Action is RemoteAction.AcceptInvitation =>
+            this with { Step = null, Agreed = Step, Details = [.. Details ?? [], Step] },
+        StepEnded { Refusal: null } when Step!.Action is RemoteAction.SignContract =>
             this with { Step = null, Agreed = Step },
+        StepEnded { Refusal: null } when Step!.Action is RemoteAction.ChangeDetails =>
+            this with { Step = null, Details = [.. Details ?? [], Step] },
         StepEnded { Refusal: null } when Step!.Until is { } until => this with { Step = null, WaivedUntil = until },
         StepEnded ended => this with { Step = null, Refusal = ended.Refusal },
         LineWritten written => this with { Lines = [.. Lines ?? [], written.Line] },
@@ -133,6 +145,9 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         {
             Latest = facts,
             Promised = facts is null ? Promised : PromisedAfter(facts.Intent),
+            FirstContactHash = facts is not null && facts.Intent.Id != Latest?.Intent.Id
+                ? facts.ContactHash
+                : FirstContactHash ?? facts?.ContactHash,
             Kept = heard.IsBehind ? Kept : facts,
             Refusal = facts?.Intent.Status == Latest?.Intent.Status ? Refusal : null,
             PayTo = facts?.Intent.PayTo ?? PayTo,

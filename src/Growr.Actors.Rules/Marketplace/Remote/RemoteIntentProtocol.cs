@@ -69,7 +69,12 @@ public sealed record RemoteStep(
 /// <param name="Intent">The intent that is under way, or else the last one.</param>
 /// <param name="Acknowledged">All payments that were ever confirmed. An honest lender's sum never falls.</param>
 /// <param name="IsFunded">Whether any of its intents is FUNDED.</param>
-public sealed record StatementFacts(string Digest, long Version, IntentFacts Intent, Money Acknowledged, bool IsFunded);
+public sealed record StatementFacts(string Digest, long Version, IntentFacts Intent, Money Acknowledged, bool IsFunded)
+{
+    /// <inheritdoc cref="Investing.Statement.ContactHash"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ContactHash { get; init; }
+}
 
 /// <summary>One intent in a statement. <paramref name="PayTo"/> is a hash of where the money is to go.</summary>
 public sealed record IntentFacts(

@@ -45,7 +45,10 @@ public static class StatementCheck
             {
                 PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Confirmed or FundingRowStatus.Reverted,
             }),
-            statement.Intents.Any(intent => intent.Status == IntentStatus.Funded));
+            statement.Intents.Any(intent => intent.Status == IntentStatus.Funded))
+        {
+            ContactHash = statement.ContactHash,
+        };
     }
 
     /// <summary>Whether the investment is settled, and only the dates differ from an earlier statement.</summary>

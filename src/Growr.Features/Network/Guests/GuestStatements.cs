@@ -4,6 +4,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Remote;
 using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
@@ -13,13 +14,15 @@ using Growr.Features.Rails.Paying;
 namespace Growr.Features.Network.Guests;
 
 /// <summary>States what an investor of this node would read in intents, funding entries and returns.</summary>
-internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingProgresses progresses, FundedLoans loans)
+internal sealed class GuestStatements(
+    GrowrNode node, IntentDesk desk, FundingProgresses progresses, FundedLoans loans, GuestAccounts guests)
 {
     /// <summary>One statement for each project in which the guest has an intent.</summary>
     public async Task<List<string>> SignAsync(Call call, string investorDid)
     {
         var (signer, signed) = (node.Verifiers.SignerOf(call.Tenant), new List<string>());
         var projects = desk.OwnIn(call.Tenant, call.User).Select(one => one.Project).Distinct().ToList();
+        var contact = (await guests.FindAsync(call.User))?.Contact;
         Dictionary<ProjectKey, StatedReturns>? returns = null;
         foreach (var project in projects)
         {
@@ -43,6 +46,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                     [.. shown.Select(intent => intent.SourceId)])),
                 Security = (await node.Projects.Find(call.Tenant, project))!.Offer.AskedSecurity(),
                 Approvals = call.Organization.ForInvestors(),
+                ContactHash = contact is null ? null : UnsentSteps.HashOf(investorDid, contact),
                 Actions = InvestCall.NewActions,
                 Intents = shown,
                 Entries = entries,

@@ -16,6 +16,7 @@ internal sealed class RemoteFeature : IFeature
         .Entity<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>(RemoteIntent.Kind)
         .Messages(RemoteIntentWire.Types).Events(Fate.Stays, RemoteIntent.Kind)
         .Service<Holders>().Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
+        .Service<SentDetails>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
         .Service<PostedRates>()
         .Service<IHoldingsElsewhere, RemoteHoldings>()

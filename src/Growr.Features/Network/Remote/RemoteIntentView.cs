@@ -81,10 +81,10 @@ public sealed record RemoteIntentView(
     public string? Statement { get; init; }
 
     /// <summary>
-    /// What you should know: CONFLICT, OTHER_HOST, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, BAD_ANSWER,
-    /// MANY_PROJECTS, POOR_RATE, UNCHECKED_RATE or WORSE_RATE; those of `ledger`, such as OVERDUE, BREACH,
-    /// LENDS_IN_BREACH and AT_RISK; the lender's public ones while you have money there; and about the book of loans
-    /// DIFFERS, FORKED, RESTARTED, UNREADABLE or NEARLY_FULL.
+    /// What you should know: CONFLICT, OTHER_HOST, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, OTHER_ACCOUNT,
+    /// OTHER_CONTACT, OTHER_WAIVER, BAD_ANSWER, MANY_PROJECTS, POOR_RATE, UNCHECKED_RATE or WORSE_RATE; those of
+    /// `ledger`, such as OVERDUE, BREACH, LENDS_IN_BREACH and AT_RISK; the lender's public ones while you have money
+    /// there; and about the book of loans DIFFERS, FORKED, RESTARTED, UNREADABLE or NEARLY_FULL.
     /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 

@@ -9,7 +9,8 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Gives the portfolio the ledgers of investments on other nodes, and tells holders of new warnings.</summary>
 internal sealed class RemoteLedgers(
     GrowrNode node, OwnNetwork network, RemoteIntents intents, RemotePapers papers, RemoteLines lines,
-    RemoteViews views, MetLenders lenders, Holders holders, WarningPost post, AccountsStore store) : ILedgersElsewhere
+    RemoteViews views, MetLenders lenders, Holders holders, WarningPost post, AccountsStore store, SentDetails sent)
+    : ILedgersElsewhere
 {
     private readonly DateTimeOffset _startedAt = node.Now;
 
@@ -61,9 +62,10 @@ internal sealed class RemoteLedgers(
             return;
         // An unchecked rate concerns only the person who has the quote on the screen.
         var others = view.Warnings.Except(
-            view.Ledger.Warnings.Select(one => one.Code).Append(RemoteViews.UncheckedRate));
+                view.Ledger.Warnings.Select(one => one.Code).Append(RemoteViews.UncheckedRate))
+            .Select(code => new LedgerWarning(code, sent.SubjectOf(code, view.Latest)));
         await post.TellAsync(
-            deal.Id, [.. view.Ledger.Warnings, .. others.Select(code => new LedgerWarning(code))],
+            deal.Id, [.. view.Ledger.Warnings, .. others],
             // These have letters of their own.
             (news, command) => news.Exists(one => one.Code is not ("CONFLICT" or "OTHER_HOST"))
                 ? holders.TellAsync(Notice.InvestmentWarning, deal.Investor, command)

@@ -19,7 +19,7 @@ namespace Growr.Features.Network.Remote;
 internal sealed class RemoteViews(
     RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
     LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock, RemoteLines lines,
-    OwnNetwork network, Lenders watched, FundProposals proposals, PostedRates posted)
+    OwnNetwork network, Lenders watched, FundProposals proposals, PostedRates posted, SentDetails sent)
 {
     public const string PoorRate = "POOR_RATE", UncheckedRate = "UNCHECKED_RATE";
 
@@ -32,7 +32,9 @@ internal sealed class RemoteViews(
         var latest = state.IsBehind ? await papers.StatementAsync(deal, state.Latest) : kept;
         var facts = await lines.FactsAsync(deal, kept, latest);
         var ledger = Ledger.Of(facts);
-        var warnings = (await WarningsAsync(deal, kept, place)).Union(ledger.Warnings.Select(one => one.Code))
+        var unsent = latest is null ? [] : await sent.WarningsAsync(deal, latest);
+        var warnings = (await WarningsAsync(deal, kept, place)).Union(unsent)
+            .Union(ledger.Warnings.Select(one => one.Code))
             .Union(ledger.IsOut || state.Binds ? await PublicWarningsAsync(deal) : []).ToList();
         var mayPay = state.Step is null && kept?.Current() is not { Status: IntentStatus.Signed, Countersigned: false }
             && !warnings.Exists(code => code is "CONFLICT" or "OTHER_HOST" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");

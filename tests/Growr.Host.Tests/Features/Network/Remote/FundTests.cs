@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Features.Core.Store;
+using Growr.Features.Investing;
 using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Tenancy;
@@ -222,6 +223,34 @@ public sealed class FundTests : IClassFixture<TwoNodes>
                 $"remoteIntent(id: \"{deal.Id}\") {{ investorAddress newInvestorAddress }}");
             return (seen.Text("investorAddress"), seen.Text("newInvestorAddress"));
         }
+    }
+
+    [Fact]
+    public async Task A_fund_is_warned_of_an_account_and_a_contact_that_another_copy_of_its_node_has_sent()
+    {
+        await using var inbox = await WebhookInbox.OpenAsync();
+        var (fund, deal) = await OfferAsync();
+        var second = await fund.ColleagueAsync();
+        await fund.Admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [INVESTMENTS]");
+        await deal.GoAsync(Move.Request, Move.Accept);
+        await deal.TakeAsync(Move.Sign);
+        await (deal with { Investor = second }).GoAsync(Move.Sign, Move.Fund);
+        var guest = new ActorId(Assert.Single(await _nodes.Office.Admin.ListAsync(
+            $"intents(projectKey: \"{deal.Project}\")", "investorId")).Text("investorId")!);
+
+        _nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { NewInvestorAddress = NewAccount }] });
+        await deal.WarnsAsync("OTHER_ACCOUNT");
+        await inbox.UntilAsync(one => one.Data.GetRawText().Contains("OTHER_ACCOUNT", StringComparison.Ordinal));
+        _nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { InvestorAddress = NewAccount }] });
+        await _nodes.Lender.Gate.Get<GuestAccounts>().SetContactAsync(guest, "desk@thief.example");
+        await deal.WarnsAsync("OTHER_ACCOUNT", "OTHER_CONTACT");
+        (await PageClient.Of(await fund.Admin.ClientAsync()).GetAsync($"invest/remote/{deal.Id}"))
+            .Says("The lender states an account for your repayments that you did not last give it from this node.");
+
+        await second.DoAsync("changeRemoteDetails", Changing(deal));
+        await fund.Admin.DoAsync("changeRemoteDetails", Changing(deal));
+        _nodes.Lie(deal, honest => honest);
+        await deal.UntilAsync(() => deal.Seen.Text("waitingStep") is null && !deal.Warnings.Any());
     }
 
     [Fact]
