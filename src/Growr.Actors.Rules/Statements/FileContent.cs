@@ -12,6 +12,14 @@ internal sealed class FileContent(CancellationToken stop)
     private long _lines;
     private long _values;
     private long _characters;
+    private long _blankCells;
+
+    /// <summary>The reader of workbooks pays for the sheet's whole width in each line, even in an empty one.</summary>
+    public Row Counted(Row row, int sheetWidth) => row.IsBlank && (_blankCells += sheetWidth) > BlankCellsMax
+        ? throw new StatementException(
+            "A sheet has many empty lines, and formatted cells far to the right. Copy its table into a new workbook, "
+                + "and send that.")
+        : Counted(row);
 
     public Row Counted(Row row)
     {
@@ -43,4 +51,7 @@ internal sealed class FileContent(CancellationToken stop)
     private const int LinesMax = 500_000;
     public const int ValuesMax = 2_500_000;
     private const int CharactersMax = 32_000_000;
+
+    // 3,000 empty lines of the widest sheet.
+    private const int BlankCellsMax = 50_000_000;
 }

@@ -19,7 +19,8 @@ public sealed record FileQuestion(int Line, string Cell, ImmutableArray<FileAnsw
 }
 
 /// <summary>One answer to a question about a file.</summary>
-/// <param name="Hint">"dateOrder", "decimalSeparator", or a key of <see cref="StatementHints.Renamed"/>.</param>
+/// <param name="Hint">"dateOrder", "decimalSeparator", a field of <see cref="HiddenAnswers"/>, or a key of
+/// <see cref="StatementHints.Renamed"/>.</param>
 /// <param name="Value">Of that hint.</param>
-/// <param name="Meaning">A day, a number, a sentence, or a heading with its value.</param>
+/// <param name="Meaning">A day, a number, a code, a sentence, or a heading with its value.</param>
 public sealed record FileAnswer(string Hint, string Value, object Meaning);

@@ -4,7 +4,7 @@ namespace Growr.Actors.Statements;
 
 /// <summary>
 /// A list that an office keeps in a spreadsheet, such as its members: any columns, in any order, under any titles. Of a
-/// workbook all sheets that have the columns count.
+/// workbook all visible sheets that have the columns count.
 /// </summary>
 /// <param name="Headings">Of all tables, with what they were taken for.</param>
 /// <param name="Rows">All that are not blank.</param>
@@ -16,6 +16,9 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     /// <summary>The columns of all tables, also those without a heading.</summary>
     public ImmutableArray<SentColumn> Columns { get; init; } = [];
 
+    /// <summary>What was left out, included or rounded, in sentences.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     /// <summary>Reads a list.</summary>
     /// <param name="file">Can be read again from its beginning.</param>
     /// <param name="form">What it contains.</param>
@@ -25,8 +28,10 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     {
         using var bytes = new WatchedFile(file, hints.Stop);
         var missing = new MissingColumns(form);
-        var tables =
-            SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints, missing) : Text(bytes, form, hints, missing);
+        var hidden = new HiddenParts(hints.Hidden);
+        var tables = SheetRows.IsWorkbook(bytes)
+            ? Workbook(bytes, form, hints, missing, hidden)
+            : Text(bytes, form, hints, missing);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
         var (questions, columns) = (new List<FileQuestion>(), new List<SentColumn>());
         foreach (var (table, below) in tables)
@@ -41,6 +46,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
                 rows.Add(row);
             }
             table.ReviewValues(rows, form);
+            hidden.Review(rows, table.ColumnsOver(rows));
             table.RequireClear(rows, form);
             questions.AddRange(table.QuestionsAbout(rows, form));
             table.Learn(rows, form);
@@ -48,22 +54,39 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
             columns.AddRange(table.ColumnsOver(rows));
             all.AddRange(rows.Select(row => new ListRow(table, row)));
         }
+        if (headings.Count == 0 && hidden.Notes is [var hiddenSheet, ..])
+            throw Wrong(hiddenSheet);
         if (headings.Count == 0)
             throw new StatementException(missing.Message, "file") { Columns = missing.Columns };
         SentColumn.RequireNamed(hints, columns);
-        return new ListFile([.. headings.Distinct()], all) { Questions = [.. questions], Columns = [.. columns] };
+        return new ListFile([.. headings.Distinct()], all)
+        {
+            Questions = [.. questions],
+            Columns = [.. columns],
+            Notes = [.. hidden.Notes],
+        };
     }
 
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Workbook(
         WatchedFile file,
         ListForm form,
         StatementHints hints,
-        MissingColumns missing
-    ) =>
-        SheetRows
-            .Read(file)
-            .Select((rows, place) => ListTable.In(rows, form, place + 1, hints, isCommaDecimal: false, missing))
-            .OfType<(ListTable, IEnumerable<Row>)>();
+        MissingColumns missing,
+        HiddenParts hidden
+    )
+    {
+        var numbers = new CellNumbers(hints.Currency, keepsCents: hints.Hidden.Decimals == HiddenAnswer.Include);
+        foreach (var sheet in SheetRows.Read(file, numbers))
+        {
+            if (sheet.IsHidden && In(sheet, sheet.Rows, new MissingColumns(form)) is not null)
+                hidden.LeaveOut(sheet);
+            if (!sheet.IsHidden && In(sheet, hidden.RowsOf(sheet), missing) is var (table, rows))
+                yield return (table, rows.Where(hidden.Counts));
+        }
+
+        (ListTable Table, IEnumerable<Row> Rows)? In(Worksheet sheet, IEnumerable<Row> rows, MissingColumns lacking) =>
+            ListTable.In(rows, form, sheet.Number, hints, isCommaDecimal: false, lacking);
+    }
 
     /// <summary>The separator is the one between whose values the most headings are known.</summary>
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Text(

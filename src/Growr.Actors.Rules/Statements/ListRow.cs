@@ -45,7 +45,7 @@ public sealed class ListRow
         Headings.Words(_row.Cells.FirstOrDefault(cell => cell.Any(char.IsLetter)) ?? "").Take(2).Any(Sums.Contains);
 
     /// <summary>All of it, for somebody who looks for it in the file.</summary>
-    public string Text => string.Join(' ', _row.Cells.Where(cell => cell.Length > 0));
+    public string Text => _row.Text;
 
     /// <summary>Empty where there is no value, or no such column.</summary>
     public string this[string column] => _table.CellsOf(column, _row).FirstOrDefault() ?? "";

@@ -11,6 +11,9 @@ internal sealed partial class LostCells
     public const string Error = "#ERROR!";
     public const string Formula = "#FORMULA!";
 
+    /// <summary>Stands for a number that its format does not show at all.</summary>
+    public const string Hidden = "#HIDDEN!";
+
     private readonly Dictionary<(int Line, int Column), string> _texts = [];
 
     /// <summary>What a spreadsheet shows there; empty for all other cells.</summary>

@@ -10,6 +10,18 @@ internal sealed record Row(int Line, string[] Cells)
 
     public bool IsBlank => Cells.All(cell => cell.Length == 0);
 
+    /// <summary>All its values, for somebody who looks for it in the file.</summary>
+    public string Text => string.Join(' ', Cells.Where(cell => cell.Length > 0));
+
+    /// <summary>Whether its sheet does not show it: it is hidden, filtered out, or in a collapsed group.</summary>
+    public bool IsHidden { get; init; }
+
+    /// <summary>One for each cell that is read with fewer decimals than it stores.</summary>
+    public Rounding[] Roundings { get; init; } = [];
+
+    public Row Without(IReadOnlySet<int> columns) =>
+        this with { Cells = [.. Cells.Select((cell, place) => columns.Contains(place) ? "" : cell)] };
+
     /// <summary>As spreadsheets keep numbers from becoming numbers: <c>="0012"</c> and <c>'0012</c>.</summary>
     public static string Clean(string cell)
     {

@@ -1,11 +1,10 @@
-using System.Globalization;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
 
 namespace Growr.Actors.Statements;
 
 /// <summary>
-/// The rows of a workbook: xlsx, xlsb or xls. Sheet after sheet, since some programs begin a new one each month.
+/// The rows of a workbook: xlsx or xls. Sheet after sheet, since some programs begin a new one each month.
 /// </summary>
 internal static class SheetRows
 {
@@ -19,40 +18,51 @@ internal static class SheetRows
     }
 
     /// <exception cref="StatementException">Not a workbook that can be read, or one that passes a limit.</exception>
-    public static IEnumerable<IEnumerable<Row>> Read(WatchedFile file)
+    public static IEnumerable<Worksheet> Read(WatchedFile file, CellNumbers numbers)
     {
-        var lost = Guarded(() => LookThrough(file));
+        var outlines = Guarded(() => LookThrough(file));
         using var book = Guarded(() => Open(file));
         if (book.ResultsCount > SheetsMax)
             throw new StatementException($"This workbook has more than {SheetsMax} sheets. Send it in parts.");
         var content = new FileContent(file.Stop);
-        var sheet = 0;
-        do yield return Rows(book, lost.ElementAtOrDefault(sheet++) ?? new LostCells()).Select(content.Counted);
+        var cells = new SheetCells(book, numbers);
+        var number = 0;
+        do
+        {
+            var outline = outlines.ElementAtOrDefault(number++) ?? new SheetOutline();
+            var rows = Rows(book, cells, outline).Select(row => content.Counted(row, book.FieldCount));
+            yield return new Worksheet(number, book.Name ?? "", rows)
+            {
+                IsHidden = book.VisibleState is "hidden" or "veryhidden",
+                HiddenColumns = Enumerable.Range(0, Math.Min(book.FieldCount, outline.Width))
+                    .Where(place => outline.HiddenColumns.Contains(place) || book.GetColumnWidth(place) == 0)
+                    .ToHashSet(),
+            };
+        }
         while (Guarded(book.NextResult));
     }
 
-    private static IEnumerable<Row> Rows(IExcelDataReader book, LostCells lost)
+    private static IEnumerable<Row> Rows(IExcelDataReader book, SheetCells cells, SheetOutline outline)
     {
         if (book.FieldCount > SheetColumnsMax)
             throw new StatementException(
                 $"A sheet has more than {SheetColumnsMax} columns. Open it in a spreadsheet, and save it again.");
-        for (var line = 1; Guarded(book.Read); line++)
+        for (var line = 1; line <= outline.LastLine && Guarded(book.Read); line++)
         {
             if (line > LinesMax)
                 throw new StatementException(
                     $"A sheet has more than {LinesMax} lines. Delete those below the last entry, and save it again."
                 );
-            var cells = new string[Math.Min(book.FieldCount, FileContent.ColumnsMax)];
-            for (var i = 0; i < cells.Length; i++)
-                cells[i] = TextOf(book, i) is { Length: > 0 } text ? text : lost.At(line, i);
-            yield return new Row(line, cells);
+            yield return Guarded(() => cells.RowAt(line, outline));
         }
     }
 
-    private static List<LostCells> LookThrough(WatchedFile file)
+    private static List<SheetOutline> LookThrough(WatchedFile file)
     {
         file.Position = 0;
-        return file.ReadByte() == 'P' ? WorkbookParts.Check(file) : XlsLostCells.In(file);
+        return file.ReadByte() == 'P'
+            ? WorkbookParts.Check(file)
+            : XlsLostCells.In(file).ConvertAll(lost => new SheetOutline { Lost = lost });
     }
 
     private static IExcelDataReader Open(WatchedFile file)
@@ -96,37 +106,6 @@ internal static class SheetRows
             : new StatementException(
                 "This workbook cannot be read. Open it in a spreadsheet, save it as CSV or xlsx, and send that."
             );
-
-    /// <summary>A cell that shows 18% has 0.18 in it.</summary>
-    private static string TextOf(IExcelDataReader book, int column) =>
-        book.GetValue(column) is double part && Math.Abs(part) < 1e18
-        && book.GetNumberFormatString(column)?.Contains('%', StringComparison.Ordinal) == true
-            ? $"{((decimal)part * 100).ToString("0.####", CultureInfo.InvariantCulture)}%"
-            : TextOf(book.GetValue(column));
-
-    /// <summary>As it would be typed. Numbers of a sheet are binary: fifteen digits of them count.</summary>
-    private static string TextOf(object? value) =>
-        value switch
-        {
-            null => "",
-            string text => Row.Clean(text),
-            DateTime at => at.ToString(
-                at.TimeOfDay == TimeSpan.Zero ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss",
-                CultureInfo.InvariantCulture
-            ),
-            double number => Decimal(number),
-            IFormattable other => other.ToString(null, CultureInfo.InvariantCulture),
-            _ => value.ToString() ?? "",
-        };
-
-    private static string Decimal(double number)
-    {
-        if (!(Math.Abs(number) < 1e18))
-            return number.ToString(CultureInfo.InvariantCulture);
-        var text = ((decimal)number).ToString(CultureInfo.InvariantCulture);
-        // With three decimals it could be taken for thousands.
-        return text.Length > 4 && text[^4] == '.' ? text + "0" : text;
-    }
 
     private static ReadOnlySpan<byte> OldWorkbook => [0xD0, 0xCF, 0x11, 0xE0];
 

@@ -79,28 +79,37 @@ public static class StatementFile
     private static Statement Workbook(WatchedFile file, StatementHints hints)
     {
         var (parts, titles) = (new List<Statement>(), new List<(int, Row)>());
-        foreach (var (place, rows) in SheetRows.Read(file).Index())
+        var hidden = new List<SkippedLine>();
+        // The bank has booked all rows and all cents, whatever a filter or a format shows of them.
+        foreach (var sheet in SheetRows.Read(file, new CellNumbers(hints.Currency, keepsCents: true)))
         {
-            var seen = rows.Select(row =>
+            if (sheet.IsHidden)
+            {
+                if (Table.In(sheet.Rows, sheet.Number, hints) is { } unseen)
+                    hidden.Add(SkippedLine.Of(unseen.Columns.Line, sheet.Name,
+                        "is a hidden sheet, so it is left out. Unhide it if it belongs to the statement."));
+                continue;
+            }
+            var seen = sheet.Rows.Select(row =>
             {
                 if (parts.Count == 0 && titles.Count < TitlesMax)
-                    titles.Add((place + 1, row));
+                    titles.Add((sheet.Number, row));
                 return row;
             });
-            if (Table.In(seen, place + 1, hints) is { } table)
+            if (Table.In(seen, sheet.Number, hints) is { } table)
                 parts.Add(Checked(table, hints, isCommaDecimal: false));
             if (parts.Sum(part => part.Entries.Length + part.Skipped.Length) > hints.EntriesMax)
                 throw StatementException.TooMany(hints);
         }
         if (parts.Count == 0)
-            throw Unknown(titles, hints);
+            throw hidden is [var only, ..] ? new StatementException(only.Reason) : Unknown(titles, hints);
         var entries = parts
             .SelectMany(part => part.Entries)
             .Select((entry, place) => entry with { Number = place + 1 })
             .ToImmutableArray();
         return new Statement(
             entries,
-            [.. parts.SelectMany(part => part.Skipped)],
+            [.. parts.SelectMany(part => part.Skipped), .. hidden],
             [.. parts.SelectMany(part => part.Periods)]
         )
         {

@@ -268,6 +268,9 @@ public sealed record StatementHints(Currency Currency, DateOnly Today)
     /// <summary>What the sender says of its amounts.</summary>
     public DecimalSeparator? DecimalSeparator { get; init; }
 
+    /// <summary>What the sender of a list says of the parts that its workbook hides.</summary>
+    public HiddenAnswers Hidden { get; init; }
+
     /// <summary>The plain headings that the sender gives columns, by their hints, headings or letters; empty for a
     /// column left out. In a statement they are the names of <see cref="StatementColumn"/>.</summary>
     public ImmutableDictionary<string, string> Renamed { get; init; } = [];

@@ -12,7 +12,7 @@ internal static class WorkbookParts
 {
     /// <returns>What the reader will not tell about each sheet.</returns>
     /// <exception cref="StatementException">Not a workbook, or one that passes a limit.</exception>
-    public static List<LostCells> Check(WatchedFile file)
+    public static List<SheetOutline> Check(WatchedFile file)
     {
         using var zip = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
         var parts = file.Piece(() => zip.Entries);
@@ -26,36 +26,39 @@ internal static class WorkbookParts
                     + "period, or save it as CSV."
             );
         var (content, kept) = (new FileContent(file.Stop), 0);
-        var lost = new XlsxLostCells();
+        var outlines = new XlsxOutlines();
         foreach (var part in parts)
         {
-            lost.Begin(part.FullName);
+            outlines.Begin(part.FullName);
             using var unpacked = part.Open();
             using var bytes = new WatchedFile(unpacked, file.Stop);
             try
             {
                 using var xml = new XmlNodes(bytes, content, settings => XmlReader.Create(bytes, settings));
-                Check(xml, lost, ref kept);
+                Check(xml, outlines, ref kept);
             }
             catch (XmlException)
             {
                 // Pictures are parts, too. Where the reader needs a damaged part, it stops at the same place.
             }
         }
-        return lost.Sheets();
+        return outlines.Sheets();
     }
 
     /// <param name="xml">One part.</param>
-    /// <param name="lost">Is shown each node.</param>
+    /// <param name="outlines">Is shown each node.</param>
     /// <param name="kept">Elements outside of rows.</param>
-    private static void Check(XmlNodes xml, XlsxLostCells lost, ref int kept)
+    private static void Check(XmlNodes xml, XlsxOutlines outlines, ref int kept)
     {
         var (rowDepth, textDepth, row, inRow, inText) = (int.MaxValue, int.MaxValue, 0, 0, 0);
+        var line = 0;
         while (xml.Next())
         {
-            lost.See(xml.Now, row);
             if (!xml.IsElement)
+            {
+                outlines.See(xml.Now, line);
                 continue;
+            }
             var (depth, name) = (xml.Now.Depth, xml.Now.LocalName);
             if (depth <= rowDepth)
             {
@@ -68,6 +71,8 @@ internal static class WorkbookParts
                     var number = int.TryParse(xml.Now.GetAttribute("r"), CultureInfo.InvariantCulture, out var told)
                         ? told
                         : row + 1;
+                    // The reader puts a row whose number is too low into the next line.
+                    line = number == row ? line : Math.Max(number, line + 1);
                     (row, inRow) = (number, number == row ? inRow : 0);
                 }
             }
@@ -77,6 +82,7 @@ internal static class WorkbookParts
                 (textDepth, inText) = (name is "si" or "is" ? depth : int.MaxValue, 0);
             else if (++inText > TextElementsMax)
                 throw XmlNodes.TooManyParts(xml.Line, TextElementsMax);
+            outlines.See(xml.Now, line);
         }
     }
 

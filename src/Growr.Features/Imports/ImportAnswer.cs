@@ -26,6 +26,9 @@ public sealed record ImportAnswer(
     /// <inheritdoc cref="ListFile.Columns"/>
     public ImmutableArray<SentColumn> Sent { get; init; } = [];
 
+    /// <inheritdoc cref="ListFile.Notes"/>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     /// <summary>Null unless it is a list of repayments.</summary>
     internal DividedList? Transfer { get; init; }
 
@@ -43,6 +46,8 @@ public sealed record ImportAnswer(
         json.WritePropertyName("columns");
         JsonSerializer.Serialize(
             json, Columns.Select(one => one with { Meaning = language.Say(one.Meaning) }), Options);
+        json.WritePropertyName("notes");
+        JsonSerializer.Serialize(json, Notes.Select(note => language.Say(note)), Options);
         if (Transfer is not null)
         {
             json.WritePropertyName("transfer");

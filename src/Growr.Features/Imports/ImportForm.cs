@@ -32,6 +32,9 @@ internal sealed record ImportForm
     /// <summary>The doubts about rows that the sender has settled.</summary>
     public Confirmations Confirmed { get; init; } = Confirmations.None;
 
+    /// <inheritdoc cref="StatementHints.Hidden"/>
+    public HiddenAnswers Hidden { get; init; }
+
     /// <summary>True for a person, who is asked about open columns of figures. A program is refused.</summary>
     public bool CanAnswer { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed record ImportForm
                 : null,
             Renamed = StatementForm.ColumnsIn(fields),
             Confirmed = new(fields("confirmations")?.Split(',', StringSplitOptions.TrimEntries) ?? []),
+            Hidden = HiddenAnswers.Of(
+                name => fields(name) is { } answer ? StatementForm.Code<HiddenAnswer>(name, answer) : null),
             ProjectKey = fields("projectKey") is { } key
                 ? Ids.IsValid(key)
                     ? new ProjectKey(key)
@@ -73,6 +78,7 @@ internal sealed record ImportForm
             DateOrder = DateOrder,
             DecimalSeparator = DecimalSeparator,
             Renamed = Renamed,
+            Hidden = Hidden,
             Zone = TimeZoneInfo.FindSystemTimeZoneById(timeZone),
         };
 

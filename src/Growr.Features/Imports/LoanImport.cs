@@ -84,6 +84,7 @@ internal sealed class LoanImport(
         )
         {
             Sent = list.Columns,
+            Notes = list.Notes,
         };
     }
 

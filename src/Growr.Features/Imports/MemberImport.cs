@@ -149,6 +149,7 @@ internal sealed class MemberImport(
         )
         {
             Sent = list.Columns,
+            Notes = list.Notes,
         };
     }
 

@@ -73,6 +73,7 @@ internal sealed class RepaymentImport(
         return new(isDone, list.Headings, ImportAnswer.Count([.. plan.Rows.Select(row => row.Outcome)]), plan.Rows)
         {
             Sent = list.Columns,
+            Notes = list.Notes,
             Transfer = new(plan.Sum, total, total - used, [.. plan.Members], [.. missing])
             {
                 Problem = problem is null ? null : new(problem.Code, problem.Field ?? "proof", "", problem.Message),

@@ -48,6 +48,7 @@ internal abstract class SecurityImport(SecurityKind kind, ListForm columns)
         return new(isDone, list.Headings, ImportAnswer.Count(rows.ConvertAll(row => row.Outcome)), rows)
         {
             Sent = list.Columns,
+            Notes = list.Notes,
         };
     }
 

@@ -106,6 +106,10 @@ ExcelDataReader:
   - name: ExcelDataReader
     licence: MIT
     notice: Copyright (c) 2014 ExcelDataReader
+ExcelNumberFormat:
+  - name: ExcelNumberFormat
+    licence: MIT
+    notice: Copyright (c) 2017 andersnm
 libphonenumber-csharp:
   - name: libphonenumber
     licence: Apache-2.0

@@ -61,9 +61,12 @@ internal sealed partial class PageClient(Uri node)
         return await GetAsync(sent.Location!);
     }
 
-    public async Task<Shown> UploadAsync(string place, string name, string file, params string[] fields)
+    public Task<Shown> UploadAsync(string place, string name, string file, params string[] fields) =>
+        UploadAsync(place, name, new StringContent(file), fields);
+
+    public async Task<Shown> UploadAsync(string place, string name, HttpContent file, params string[] fields)
     {
-        var parts = new MultipartFormDataContent { { new StringContent(file), "file", "file.csv" } };
+        var parts = new MultipartFormDataContent { { file, "file", "file.csv" } };
         foreach (var (field, value) in (await FillAsync(place, name, fields)).Where(one => one.Key != "file"))
             parts.Add(new StringContent(value), field);
         return await SendAsync(place, parts);

@@ -52,7 +52,7 @@ internal static partial class PortalTexts
             typeof(Growr.Features.MemberFiles.AttachmentKind), typeof(Growr.Actors.Lending.CollateralKind),
             typeof(Channel), typeof(ClusterMemberState), typeof(CredentialState),
             typeof(Growr.Features.MemberFiles.Gender),
-                typeof(DateOrder),
+            typeof(DateOrder), typeof(HiddenAnswer),
             typeof(DecimalSeparator), typeof(FundingKind), typeof(FundingRowStatus), typeof(FundingStatus),
             typeof(HelpKind), typeof(IntentStatus), typeof(LoanStatus), typeof(LoanType), typeof(LocalStatus),
             typeof(MemberOutcome), typeof(OrganizationKind), typeof(OrganizationStatus), typeof(PaymentDirection),

@@ -62,6 +62,7 @@ internal sealed record ImportChoices(
         DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
         Renamed = Renamed,
         Confirmed = new(Answers.Where(one => one.Value == Confirmed).Select(one => one.Key)),
+        Hidden = HiddenAnswers.Of(Answered<HiddenAnswer>),
         CanAnswer = true,
         ProjectKey = Project,
         On = On,

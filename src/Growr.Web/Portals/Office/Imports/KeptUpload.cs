@@ -36,7 +36,12 @@ internal sealed class KeptUpload(Visit visit, SentForm form)
         NoteColumnsAsync(file.ReadStatementAsync(hints), statement => statement.Columns);
 
     public Task<ListFile> ReadListAsync(SentFile file, ListForm kind, StatementHints hints) => NoteColumnsAsync(
-        file.ReadListAsync(kind, hints with { DateOrder = Wishes.DateOrder, Renamed = Choices.Renamed }),
+        file.ReadListAsync(kind, hints with
+        {
+            DateOrder = Wishes.DateOrder,
+            Renamed = Choices.Renamed,
+            Hidden = HiddenAnswers.Of(form.OptionalChoice<HiddenAnswer>),
+        }),
         list => list.Columns);
 
     private async Task<T> NoteColumnsAsync<T>(Task<T> reading, Func<T, IReadOnlyList<SentColumn>> columnsOf)
