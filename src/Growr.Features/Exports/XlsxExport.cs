@@ -50,11 +50,21 @@ internal static class XlsxExport
         var sheet = new WorksheetOptions { FrozenRows = 1 };
         for (var column = 1; column <= table.Head.Length; column++)
             sheet.Column(column).Width = !isReport ? WidthOf(table.Head[column - 1]) : column == 1 ? 56 : 20;
-        await book.StartWorksheetAsync(table.Name, sheet, stop);
-        await book.AddHeaderRowAsync(table.Head.ToArray(), head, stop);
+        var sheets = 0;
+        await StartSheetAsync();
         await foreach (var row in table.Rows)
+        {
+            if (book.NextRowNumber > SheetRowsMax)
+                await StartSheetAsync();
             await book.AddRowAsync(row.Select(CellOf).ToArray(), stop);
+        }
         await book.FinishAsync(stop);
+
+        async Task StartSheetAsync()
+        {
+            await book.StartWorksheetAsync(++sheets == 1 ? table.Name : $"{table.Name} {sheets}", sheet, stop);
+            await book.AddHeaderRowAsync(table.Head.ToArray(), head, stop);
+        }
 
         StyleId StyleOf(NumberFormat format) => book.AddStyle(new Style { Format = format });
 
@@ -90,4 +100,7 @@ internal static class XlsxExport
     private static double WidthOf(string head) => Math.Max(12, head.Length + 4);
 
     private const int CellCharsMax = 32_767;
+
+    // Spreadsheets show no more, and the writer does not count them.
+    private const int SheetRowsMax = 1_048_576;
 }

@@ -1,4 +1,6 @@
+using System.IO.Compression;
 using System.Text;
+using System.Text.RegularExpressions;
 using ExcelDataReader;
 using Growr.Actors.Common;
 using Growr.Features.Exports;
@@ -65,6 +67,24 @@ public sealed class ExportFileTests
             );
         }
         Assert.False(reader.Read());
+    }
+
+    [Fact]
+    public async Task A_table_that_no_sheet_can_hold_continues_on_the_next_one()
+    {
+        const int sheetRowsMax = 1_048_576;
+        var rows = Enumerable.Range(1, sheetRowsMax).Select(number => (IReadOnlyList<object?>)[number]);
+        using var file = new MemoryStream(await WriteAsync(XlsxExport.WriteAsync, new("Journal", ["Line"], rows)));
+        await using var parts = new ZipArchive(file);
+
+        Assert.Contains("name=\"Journal 2\"", await TextAsync("xl/workbook.xml"), StringComparison.Ordinal);
+        Assert.Equal($"Line{sheetRowsMax}", Regex.Replace(await TextAsync("xl/worksheets/sheet2.xml"), "<[^>]*>", ""));
+
+        async Task<string> TextAsync(string part)
+        {
+            using var text = new StreamReader(await parts.GetEntry(part)!.OpenAsync());
+            return await text.ReadToEndAsync();
+        }
     }
 
     private static ExportTable Table =>
