@@ -3,7 +3,6 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Host.Tests.Features.Accounting;
 using Growr.Host.Tests.Features.Accounts.Approving;
-using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
