@@ -214,7 +214,9 @@ public sealed class MemberFileTests(ApiNode api)
             Head + "Amina Otieno,0799400301,A1234567,25/12/1975,Ahero\nBeth Akinyi,0799400302,to follow,,Awasi");
         var told = JsonSerializer.Serialize(rows, WireTypes.JsonOptions());
         Assert.All(["A1234567", "1975-12-25", "Awasi", "is not an ID number"], text => Assert.Contains(text, told));
-        Assert.All(["Ahero", "Kanyagwal"], text => Assert.DoesNotContain(text, told));
+        Assert.DoesNotContain("Kanyagwal", told);
+        Assert.Null(rows[0].Details!.Address);
+        Assert.EndsWith("not taken: Address \"Ahero\".", rows[0].Warning);
         var typed = await Assert.ThrowsAsync<RefusedError>(
             () => lender.DoAsync(new UpdateMemberFile(amina, new() { IdNumber = "pending" }, 1)));
         Assert.Equal(Codes.Validation, typed.Refusal.Code);
