@@ -11,7 +11,7 @@ internal sealed class BackupStore(GrowrNode node, AccountsStore store)
     /// <summary>Begins a timeline in restored tables, and makes its first backup due.</summary>
     public static void NoteRestore(DbConnection tables, RestoreOrigin? origin)
     {
-        if (!tables.Has(BackupRow.Table) || tables.Scalar("""SELECT "State" FROM backups""") is not string stored)
+        if (tables.Scalar("""SELECT "State" FROM backups""") is not string stored)
             return;
         var state = BackupState.Parse(stored);
         tables.Run("""UPDATE backups SET "Requests" = "Requests" + 1, "State" = @p1""",

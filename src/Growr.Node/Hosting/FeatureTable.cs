@@ -29,6 +29,6 @@ internal sealed record TableOwner
 }
 
 /// <summary>What a feature changes in its tables when they are restored from a backup.</summary>
-/// <param name="Table">Nothing is done for a backup that is older than this table.</param>
-/// <param name="Prepare">Gets the restored tables, SQLite or PostgreSQL, and the last offset of the journal.</param>
+/// <param name="Table">For a copy, nothing is done unless this table travels.</param>
+/// <param name="Prepare">Gets the migrated tables, SQLite or PostgreSQL, and the last offset of the journal.</param>
 internal sealed record RestoreStep(string Table, Action<DbConnection, long> Prepare);

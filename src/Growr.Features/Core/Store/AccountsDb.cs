@@ -32,13 +32,26 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     public static DbContextOptions<AccountsDb> PostgreSql(NodeFeatures features, PostgresDatabase server) =>
         Options(features, new DbContextOptionsBuilder<AccountsDb>().UseNpgsql().AddInterceptors(new Opening(server)));
 
-    /// <summary>Runs all migrations in an empty database, within the caller's transaction.</summary>
-    public static void MakeTables(NodeFeatures features, DbConnection connection)
+    /// <summary>Runs migrations within the caller's transaction.</summary>
+    /// <param name="features">Whose tables are made.</param>
+    /// <param name="connection">To the database.</param>
+    /// <param name="after">The last migration that the database has; null if it is empty.</param>
+    public static void MakeTables(NodeFeatures features, DbConnection connection, string? after = null)
     {
         using var db = new AccountsDb(connection is SqliteConnection
             ? Sqlite(features, connection.ConnectionString) : PostgreSql(features, connection.ConnectionString));
         connection.Run(
-            db.GetService<IMigrator>().GenerateScript(options: MigrationsSqlGenerationOptions.NoTransactions));
+            db.GetService<IMigrator>().GenerateScript(after, options: MigrationsSqlGenerationOptions.NoTransactions));
+    }
+
+    /// <summary>The same for the tables that an earlier release has made in PostgreSQL.</summary>
+    public static void UpgradeTables(NodeFeatures features, DbConnection connection)
+    {
+        const string History = $"\"{HistoryRepository.DefaultTableName}\"";
+        var applied = connection.Has(History)
+            ? connection.Rows($"SELECT \"MigrationId\" FROM {History}", row => row.GetString(0))
+            : [];
+        MakeTables(features, connection, after: applied.Max(StringComparer.Ordinal));
     }
 
     /// <summary>The columns, keys and indexes of all tables.</summary>

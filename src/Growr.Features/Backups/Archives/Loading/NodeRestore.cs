@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Text;
 using Growr.Actors.Feeds;
+using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
@@ -106,6 +107,7 @@ internal sealed class NodeRestore(
         using var snapshot = new NodeSnapshot(into, Check.Findings, loader.Connection);
         var parts = Checked(snapshot.Parts(features, progress), file.Note);
         foreach (var _ in progress.Over(parts, "Checking the content")) { }
+        AccountsDb.UpgradeTables(features, loader.Connection);
         Finish(into, loader.Connection, file.Note);
         loader.Commit();
     }
