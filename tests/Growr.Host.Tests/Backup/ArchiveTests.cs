@@ -43,6 +43,7 @@ public sealed class ArchiveTests(PostgresServer server)
     [InlineData("format-4/office"), InlineData("format-4/fund")]
     [InlineData("format-5/office"), InlineData("format-5/fund")]
     [InlineData("format-6/office"), InlineData("format-6/fund")]
+    [InlineData("format-7/office"), InlineData("format-7/fund")]
     public void The_data_of_every_release_gives_a_good_backup(string data)
     {
         using var folder = Released(data);

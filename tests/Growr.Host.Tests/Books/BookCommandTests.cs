@@ -102,7 +102,7 @@ public sealed class BookCommandTests(ServedStory story)
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();
-        var key = story.Book("projects", isPublic: true).GetProperty("key").GetString()!;
+        var key = string.Concat(Enumerable.Repeat("ab", 32));
         await using var growr = GrowrProcess.Start(
             ["book", .. command.Split(' '), key, "--peer", $"{silent.LocalEndpoint}", "--patience", "600"]);
         using var peer = await silent.AcceptTcpClientAsync();

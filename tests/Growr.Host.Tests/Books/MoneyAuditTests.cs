@@ -36,6 +36,7 @@ public sealed class MoneyAuditTests : IDisposable
     [InlineData("format-4/office", 6)]
     [InlineData("format-5/office", 6)]
     [InlineData("format-6/office", 7)]
+    [InlineData("format-7/office", 9)]
     public void The_money_of_released_data_agrees(string name, int loans)
     {
         using var folder = ReleasedDataTests.Unpacked(name);

@@ -85,7 +85,7 @@ const startFund = (...options) => run(`${work}/fund`, fundUrl, ['--listen', '127
 const stop = () => Promise.all(nodes.splice(0).map(node => (node.kill(), once(node, 'exit'))));
 async function until(holds) {
   for (let looks = 0; !await holds(); looks++, await pause(500))
-    if (looks > 120) throw new Error(`Waited in vain for ${holds}`);
+    if (looks > 600) throw new Error(`Waited in vain for ${holds}`);
 }
 
 const tokens = {}, secrets = {}, sent = {}, fundStaff = ['otto', 'ines', 'joost'];
@@ -102,7 +102,9 @@ async function upload(by, { path, form }, fileName = 'list.csv') {
 const mutation = (field, values, part) =>
   `mutation { ${field}(commandId: "${randomUUID()}" ${values}) ${part && `{ ${part} }`} }`;
 async function ask(by, query) {
-  const answer = await send(by, query);
+  let answer;
+  // On a busy machine, a node can ask for the same request again.
+  await until(async () => !(answer = await send(by, query)).errors?.[0].extensions?.retryable);
   if (!answer.data || answer.errors) throw new Error(`${query}: ${JSON.stringify(answer)}`);
   return Object.values(answer.data)[0];
 }
@@ -131,8 +133,10 @@ async function register(name, field, values) {
 async function signIn(names = Object.keys(secrets).filter(name => !fundStaff.includes(name))) {
   for (const name of names) {
     delete tokens[name];
-    tokens[name] = await change(name, 'loginByEmail',
+    const enter = () => change(name, 'loginByEmail',
       `${email(name)}, ${password}, secondFactor: "${codeOf(name)}"`, 'accessToken');
+    // A slow answer can outlast the code, or use it up.
+    tokens[name] = await enter().catch(() => pause(30000).then(enter));
   }
 }
 const settingsOf = values =>

@@ -79,7 +79,7 @@ public sealed class EveryReleaseTests(PostgresServer server)
     }
 
     // Only a cluster's recording contains its books. The node has written the others again from the journal.
-    private static void HasSignedBooks(ReplayNode node)
+    internal static void HasSignedBooks(ReplayNode node)
     {
         var signed =
             from book in node.Office.Books
@@ -98,7 +98,7 @@ public sealed class EveryReleaseTests(PostgresServer server)
             Assert.All(await node.DifferencesAsync(export), difference => Assert.Fail(difference));
     }
 
-    private static async Task GoesOnLendingAsync(ReplayNode node)
+    internal static async Task GoesOnLendingAsync(ReplayNode node)
     {
         var lender = new Lender(node.Node.Get<Gate>(), new(node.Office.Fact("organization")));
         var amina = await SignInAsync("amina");

@@ -20,6 +20,8 @@ internal sealed class RecordedOffice(string format, string recording = "office")
 {
     public const string Passphrase = "four random words here";
 
+    public bool IsOfVersion1 => string.CompareOrdinal(format, "format-7") < 0;
+
     public JsonElement Facts => Json($"{recording}.json");
 
     public DateTimeOffset At => Facts.GetProperty("at").GetDateTimeOffset();

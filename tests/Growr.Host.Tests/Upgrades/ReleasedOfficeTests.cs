@@ -13,9 +13,9 @@ namespace Growr.Host.Tests.Upgrades;
 /// <summary>An office that a release left in the middle of its work goes on.</summary>
 public sealed class ReleasedOfficeTests
 {
-    public static TheoryData<string> Formats => ["format-3", "format-6"];
+    public static TheoryData<string> Formats => ["format-3", "format-7"];
 
-    [Theory, InlineData("format-6")]
+    [Theory, InlineData("format-7")]
     public async Task Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers(string format)
     {
         var office = new RecordedOffice(format);
@@ -69,11 +69,11 @@ public sealed class ReleasedOfficeTests
         Assert.Equal((6_000, 1), (paid.GetProperty("amount").GetInt32(), paid.GetProperty("requests").GetInt32()));
     }
 
-    [Theory, Slow, InlineData("format-3"), InlineData("format-4"), InlineData("format-5")]
+    [Theory, Slow, InlineData("format-3"), InlineData("format-4"), InlineData("format-5"), InlineData("format-6")]
     public Task An_earlier_office_gets_its_recorded_answers(string format) =>
         Queries_exports_repeated_commands_and_approvals_get_the_recorded_answers(format);
 
-    [Theory, Requires(Need.Node, Need.Deep), InlineData("format-4"), InlineData("format-5")]
+    [Theory, Requires(Need.Node, Need.Deep), InlineData("format-4"), InlineData("format-5"), InlineData("format-6")]
     public async Task An_earlier_office_is_restored_and_empties_its_queues(string format)
     {
         await Its_backup_is_restored_and_gives_the_same_answers(format);
@@ -96,7 +96,7 @@ public sealed class ReleasedOfficeTests
             Convert.ToHexStringLower(SHA256.HashData(bytes)));
     }
 
-    [Theory, Slow, InlineData("format-5"), InlineData("format-6")]
+    [Theory, Slow, InlineData("format-5"), InlineData("format-6"), InlineData("format-7")]
     public async Task Its_copy_becomes_a_new_node_that_gives_the_same_answers(string format)
     {
         var office = new RecordedOffice(format);

@@ -90,7 +90,14 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         var path = $"{call.GetProperty("path")}";
         if (call.TryGetProperty("form", out var form))
             return await UploadAsync(client, new(api.Endpoint, path), form);
-        return JsonSerializer.SerializeToElement(await BasicChart.DownloadAsync(client, path));
+        return JsonSerializer.SerializeToElement(
+            office.IsOfVersion1 ? await BasicChart.DownloadAsync(client, path) : await DownloadAsync(client, path));
+    }
+
+    private async Task<string> DownloadAsync(ApiClient client, string path)
+    {
+        using var file = await client.SendAsync(null, method: HttpMethod.Get, to: new(api.Endpoint, path));
+        return await file.Content.ReadAsStringAsync();
     }
 
     /// <summary>Follows the changelog's steps for programs.</summary>
@@ -98,7 +105,7 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         ? query
         : query.Replace("reversePayment(", "reversePayment(enteredWrongly: false, ", StringComparison.Ordinal);
 
-    private static async Task<JsonElement> UploadAsync(ApiClient client, Uri address, JsonElement fields)
+    private async Task<JsonElement> UploadAsync(ApiClient client, Uri address, JsonElement fields)
     {
         using var form = new MultipartFormDataContent
         {
@@ -110,12 +117,13 @@ internal sealed class ReplayNode(RecordedOffice office, GrowrNode node, ApiServe
         return JsonElement.Parse(await answer.Content.ReadAsStringAsync());
     }
 
-    /// <summary>A list of loans that an earlier release has read needs a 0 where it has left the interest out.
+    /// <summary>A list of loans that a release before 2.0.0 has read needs a 0 where it has left the interest out.
     /// </summary>
-    private static string ListOf(Uri address, JsonElement fields)
+    private string ListOf(Uri address, JsonElement fields)
     {
         var list = $"{fields.GetProperty("file")}";
-        if (address.AbsolutePath != "/imports/loans" || list.Contains("Interest owed", StringComparison.Ordinal))
+        var isOldListOfLoans = office.IsOfVersion1 && address.AbsolutePath == "/imports/loans";
+        if (!isOldListOfLoans || list.Contains("Interest owed", StringComparison.Ordinal))
             return list;
         var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         return string.Join('\n', lines.Select((line, index) => index == 0 ? $"{line},Interest owed" : $"{line},0"));
