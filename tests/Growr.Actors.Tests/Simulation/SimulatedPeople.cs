@@ -114,6 +114,9 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
                 ((LoanView)loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = _today })).PlanOffer!.OutstandingAmount),
             Loan { Status: LoanStatus.WrittenOff, Proposal: null } loan =>
                 random.Next(2) == 0 ? Correction(loan.Id) : Transfer(loan.Key, Key),
+            // A plan above the cost cap cannot be confirmed, and would block all other proposals.
+            Loan { Proposal.Terms: not null } loan when random.Next(4) == 0 =>
+                new LoanCommands.RejectProposal(loan.Id, NextId(), Admin),
             Loan { Proposal: not null } loan => new LoanCommands.ConfirmProposal(loan.Id, NextId(), new ActorId("other"), _today),
             Loan loan when random.Next(5) == 0 => new LoanCommands.EndDay(loan.Id, NextId(), ActorId.System, _today),
             Loan { Status: LoanStatus.Defaulted } loan when random.Next(2) == 0 => new LoanCommands.ProposeWriteOff(loan.Id, NextId(), Admin, _today, "gone"),

@@ -4,6 +4,7 @@ using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Loans;
