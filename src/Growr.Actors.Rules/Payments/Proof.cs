@@ -105,11 +105,14 @@ public sealed record Proof(EntityId Id, ImmutableList<string> Holders) : IAggreg
         var fault = set.By == ActorId.System ? null
             : transfer.IsReported
                 ? Refuse(Codes.IllegalState, "The provider has reported this total, so it cannot be changed.")
+            : set.Correction is { } correction && correction.Before != transfer.Total
+                ? Refuse(Codes.Conflict, "The total of this transfer has changed. Propose the correction again.")
             : JointTransfer.TotalFault(set.Total, transfer.Total - transfer.Rest);
         var changed = new ProofEvents.TotalSet(meta, set.Total)
         {
             On = transfer == Transfer ? null : transfer.On,
             BouncedOn = set.BouncedOn,
+            Correction = set.Correction,
         };
         return fault is null ? Accept<IProofEvent>(changed) : fault;
     }

@@ -54,8 +54,18 @@ public static class ProofCommands
         /// <summary>The day on which the difference went back; null if the total was mistyped.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? BouncedOn { get; init; }
+
+        /// <summary>Null unless admins correct a total. CONFLICT if the total is no longer the one they saw.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public TotalCorrection? Correction { get; init; }
     }
 }
+
+/// <summary>The record of a total that admins have corrected.</summary>
+/// <param name="Before">The total until then.</param>
+/// <param name="ProposedBy">The first admin.</param>
+/// <param name="Reason">Encrypted; null if none was given.</param>
+public sealed record TotalCorrection(Money Before, ActorId ProposedBy, string? Reason);
 
 public interface IProofEvent : IDomainEvent;
 
@@ -78,6 +88,10 @@ public static class ProofEvents
         /// <inheritdoc cref="ProofCommands.SetTotal.BouncedOn"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateOnly? BouncedOn { get; init; }
+
+        /// <summary>Null unless admins have corrected it, and before release 2.1.0.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public TotalCorrection? Correction { get; init; }
     }
 
     public sealed record ProofReleased(EventMeta Meta) : IProofEvent

@@ -12,6 +12,9 @@ public sealed record ReferenceUse(string Reference, Money Amount, DateOnly On, b
     /// <summary>True if it explains money that a provider or wallet reports with this reference.</summary>
     public bool Counts { get; init; }
 
+    /// <summary>True for a confirmed payment to a borrower or an investor.</summary>
+    public bool IsPaidOut { get; init; }
+
     /// <summary>True once it has failed or was reversed.</summary>
     public bool IsVoid { get; init; }
 

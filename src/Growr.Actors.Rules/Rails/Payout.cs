@@ -45,6 +45,9 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
     /// <inheritdoc cref="PayoutFailed.IsUnsent"/>
     public bool IsUnsent { get; init; }
     public PayoutDoubt? Doubt { get; init; }
+
+    /// <inheritdoc cref="PayoutDoubted.OtherAmount"/>
+    public Money? OtherAmount { get; init; }
     public long Version { get; init; }
 
     public ProcessStep? PendingStep => this switch
@@ -91,6 +94,7 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
         GiveUpPayout => !IsOpen || Doubt is not null || meta.At < OrderedBy!.At + LeftToPeopleAfter ? Nothing
             : Then(new PayoutDoubted(meta, PayoutDoubt.ProviderSilent, null)),
         DismissDoubt => !IsOpen && Doubt is not null ? Then(new PayoutDoubted(meta, null, Proof)) : NoDecision,
+        DecidePayout { IsWithdrawal: true } when Doubt is not null => NoDecision,
         DecidePayout decided => Decide(decided, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
@@ -114,6 +118,7 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
         : new PayoutView(new(Id.Key), Order, OrderedBy!.At, Status, Doubt, Proof, Why, IsOpen || IsEndedByAdmin)
         {
             IsUnsent = IsUnsent,
+            OtherAmount = OtherAmount,
         };
 
     private Decision<IPayoutEvent> HearWhileOpen(HearOfPayout heard, EventMeta meta)
@@ -122,9 +127,8 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
         return heard switch
         {
             _ when Doubt is PayoutDoubt.OtherAmount or PayoutDoubt.ReferenceUsed => Nothing,
-            { Outcome: RailOutcome.Done, Receipt: { } paid } => paid.Amount is { } amount && amount != Order!.Amount
-                ? Accept<IPayoutEvent>(
-                    new PayoutAccepted(meta), new PayoutDoubted(meta, PayoutDoubt.OtherAmount, paid.Proof))
+            { Outcome: RailOutcome.Done, Receipt: { } paid } => OtherAmountOf(paid) is not null
+                ? Accept<IPayoutEvent>(new PayoutAccepted(meta), Doubted(PayoutDoubt.OtherAmount, paid, meta))
                 : Settled(paid, meta),
             { Outcome: RailOutcome.Failed or RailOutcome.Reversed } => Then(new PayoutFailed(meta, heard.Why)),
             { Outcome: RailOutcome.Refused } when isOfNewest && !WasSent => Unsent(heard.Why, meta),
@@ -142,11 +146,16 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
     private Decision<IPayoutEvent> HearLater(HearOfPayout heard, EventMeta meta) => (Status, heard.Outcome) switch
     {
         _ when Doubt is not null => Nothing,
-        (Failed, RailOutcome.Done) => Then(new PayoutDoubted(meta, PayoutDoubt.PaidAfterAll, heard.Receipt?.Proof)),
+        (Failed, RailOutcome.Done) => Then(Doubted(PayoutDoubt.PaidAfterAll, heard.Receipt, meta)),
         (Paid, RailOutcome.Failed or RailOutcome.Reversed) =>
             Then(new PayoutDoubted(meta, PayoutDoubt.FailedAfterAll, Proof)),
         _ => Nothing,
     };
+
+    private PayoutDoubted Doubted(PayoutDoubt doubt, PayoutReceipt? paid, EventMeta meta) =>
+        new(meta, doubt, paid?.Proof) { OtherAmount = OtherAmountOf(paid) };
+
+    private Money? OtherAmountOf(PayoutReceipt? paid) => paid?.Amount == Order!.Amount ? null : paid?.Amount;
 
     private Decision<IPayoutEvent> Decide(DecidePayout decided, EventMeta meta) =>
         !IsOpen || (Doubt is null && !(Status == Ready && !WasSent)) ? NoDecision
@@ -183,7 +192,13 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
             IsEndedByAdmin = e.Meta.By != ActorId.System && !e.IsUnsent,
         },
         PayoutBooked => this with { IsBooked = true },
-        PayoutDoubted e => this with { Doubt = e.Doubt, Proof = e.Proof, IsEndedByAdmin = false },
+        PayoutDoubted e => this with
+        {
+            Doubt = e.Doubt,
+            Proof = e.Proof,
+            OtherAmount = e.OtherAmount ?? OtherAmount,
+            IsEndedByAdmin = false,
+        },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 

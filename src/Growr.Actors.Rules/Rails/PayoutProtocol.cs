@@ -151,6 +151,10 @@ public static class PayoutCommands
     public sealed record DecidePayout(EntityId EntityId, CommandId CommandId, ActorId By, PayoutReceipt? Receipt)
         : IPayoutCommand
     {
+        /// <summary>True if one admin takes back an order that has not left. Refused once it has a doubt.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsWithdrawal { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant =>
             this with { Receipt = Receipt is null ? null : Receipt with { On = default, ValueDate = default } };
     }
@@ -188,7 +192,13 @@ public static class PayoutEvents
     public sealed record PayoutBooked(EventMeta Meta) : IPayoutEvent;
 
     /// <summary>Without a doubt: an admin has seen to the one there was.</summary>
-    public sealed record PayoutDoubted(EventMeta Meta, PayoutDoubt? Doubt, string? Proof) : IPayoutEvent;
+    public sealed record PayoutDoubted(EventMeta Meta, PayoutDoubt? Doubt, string? Proof) : IPayoutEvent
+    {
+        /// <summary>What the provider says that it has paid; null if it names no other amount than was ordered.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Money? OtherAmount { get; init; }
+    }
 }
 
 /// <summary>Answered with <see cref="PayoutView"/> or <see cref="Replies.Absent"/>.</summary>
@@ -201,4 +211,8 @@ public sealed record PayoutView(
     /// <inheritdoc cref="PayoutEvents.PayoutFailed.IsUnsent"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnsent { get; init; }
+
+    /// <inheritdoc cref="PayoutEvents.PayoutDoubted.OtherAmount"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? OtherAmount { get; init; }
 }

@@ -185,14 +185,18 @@ public sealed record Reconciliation(
     /// <param name="except">Names to leave out.</param>
     public List<string> UnknownPayouts(DateOnly since, IEnumerable<string> except)
     {
-        var going =
-            from one in Entries
-            where one is { Entry.IsCredit: false, Outcome: not (ReconciledAs.Matched or ReconciledAs.Charge) }
-                && one.Entry.On >= since
-            select one.Entry.BankReference ?? one.Entry.References.FirstOrDefault() ?? $"#{one.Entry.Line}";
+        var going = UnknownDebits(since)
+            .Select(entry => entry.BankReference ?? entry.References.FirstOrDefault() ?? $"#{entry.Line}");
         var unread = Skipped.Where(line => line.Because == SkippedBecause.Unreadable).Select(line => $"#{line.Line}");
         return [.. going.Concat(unread).ExceptBy(except.Select(Reference.Canonical), Reference.Canonical)];
     }
+
+    /// <summary>The entries of money that has gone out since a day, and does not count in the books.</summary>
+    public IEnumerable<StatementEntry> UnknownDebits(DateOnly since) =>
+        from one in Entries
+        where one is { Entry.IsCredit: false, Outcome: not (ReconciledAs.Matched or ReconciledAs.Charge) }
+            && one.Entry.On >= since
+        select one.Entry;
 
     /// <summary>Whether a line is the opposite of a movement that still counts.</summary>
     internal static bool TakesBack(StatementEntry entry, BookedMovement movement) =>

@@ -13,6 +13,11 @@ public sealed record ApprovalRule([CallerMemberName] string Name = "")
         RecordingPayout = new() { IfGone = null },
         SettlingPayout = new(),
         DismissingSpend = new(),
+        DismissingPayout = new(),
+        DismissingArrival = new(),
+        DismissingPrompt = new(),
+        ReviewingBalance = new(),
+        CorrectingTransfer = new(),
         ConnectingWallet = new() { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         ConnectingProvider = new(),
         // Only the sole decisions of earlier releases have these three.

@@ -17,6 +17,10 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         return counting;
     }
 
+    /// <summary>Whether a confirmed payment to a borrower or an investor has a reference.</summary>
+    public async Task<bool> IsPaidOutAsync(TenantId tenant, string reference) =>
+        (await UsesAsync(tenant, reference)).Exists(use => use.IsPaidOut && Reference.IsSame(use.Reference, reference));
+
     /// <summary>The money that is entered with a reference's letters and digits, on any rail.</summary>
     public async Task<List<ReferenceUse>> UsesAsync(TenantId tenant, string reference, string? except = null)
     {
@@ -91,6 +95,7 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         payment.Facts.TransferTotal ?? payment.Facts.Net(), payment.Facts.On, payment.Facts.Rail == PaymentRail.Bank)
     {
         Counts = payment.Status == PaymentStatus.Confirmed,
+        IsPaidOut = payment is { Status: PaymentStatus.Confirmed, Facts.Direction: not PaymentDirection.Repayment },
         IsVoid = payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Pending),
         HasFailed = payment.Status == PaymentStatus.Failed,
         IsPart = payment.Facts.TransferTotal is not null,
@@ -100,6 +105,7 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
         new(row.Proof!, row.Amount, row.ValueDate, row.FundingNetwork == FundingNetwork.Bank)
         {
             Counts = status != FundingRowStatus.Reverted,
+            IsPaidOut = status == FundingRowStatus.Confirmed && row.PaymentType == FundingDirection.Outgoing,
             IsVoid = status == FundingRowStatus.Reverted,
             Capital = (project, row.FundingId),
         };

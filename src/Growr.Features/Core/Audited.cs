@@ -16,6 +16,9 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
     /// <inheritdoc cref="Call.WithAudit"/>
     public List<Sql> Beside { get; } = [];
 
+    /// <summary>Takes the place of what the arguments show, if the command succeeds.</summary>
+    public AuditNote? Note { get; set; }
+
     public async Task<object?> RunAsync(Func<Task<object?>> act)
     {
         object? answer;
@@ -40,13 +43,14 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
     private async Task NoteAsync(object? answer)
     {
         // What the client named by an ID, or else what came to be.
-        var target = info.IdArguments.Select(argument => IdIn(argument.GetValue(asked))).OfType<string>()
-            .FirstOrDefault()
+        var target = Note?.Target
+            ?? info.IdArguments.Select(argument => IdIn(argument.GetValue(asked))).OfType<string>().FirstOrDefault()
             ?? IdIn(Member(answer, "Key")) ?? IdIn(Member(answer, "Id")) ?? UserIn(answer)?.Id.Value;
-        await log.AppendAsync(caller.Tenant, caller.Actor, info.Name, target, AuditLog.Done, Reason, Beside);
+        var reason = Note?.Reason ?? Reason;
+        await log.AppendAsync(caller.Tenant, caller.Actor, info.Name, target, AuditLog.Done, reason, Beside);
         // An operator belongs to no organization. The one that is concerned reads of it, too.
         if (caller.Role == Role.NodeOperator && OrganizationIn(answer) is { } concerned)
-            await log.AppendAsync(concerned, caller.Actor, info.Name, target, AuditLog.Done, Reason);
+            await log.AppendAsync(concerned, caller.Actor, info.Name, target, AuditLog.Done, reason);
     }
 
     /// <summary>One of a few reasons that the command takes; never what somebody typed.</summary>

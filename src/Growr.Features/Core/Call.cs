@@ -54,11 +54,11 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// The last writes of a command, which need no commit of their own: if it succeeds, they are stored with its entry
     /// in the audit log, before the answer leaves. No constraint may refuse them.
     /// </summary>
-    public List<Sql> WithAudit
-    {
-        get => field ?? throw new InvalidOperationException("Only commands of signed-in callers always get an entry.");
-        init;
-    }
+    public List<Sql> WithAudit =>
+        Audit?.Beside ?? throw new InvalidOperationException("Only commands of signed-in callers always get an entry.");
+
+    /// <summary>Null unless this call runs a command of a signed-in caller.</summary>
+    public Audited? Audit { get; init; }
 
     public override string ToString() => $"call of {Caller.Actor}";
 

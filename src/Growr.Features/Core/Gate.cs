@@ -170,7 +170,7 @@ internal sealed class Gate(
             var admitted = Admit(caller, info.Access, info.IsCommand);
             var call = admitted with { Asked = asked, ClientId = commandId, Stop = stop };
             if (audited is not null && caller.IsSignedIn)
-                call = call with { WithAudit = audited.Beside };
+                call = call with { Audit = audited };
             return info.TakesSecret ? signIns.ThroughAsync(caller, () => OnceAsync(call)) : OnceAsync(call);
         }
 

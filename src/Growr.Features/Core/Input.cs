@@ -27,6 +27,10 @@ internal static class Input
             ? words
             : throw Invalid(name, $"{FieldOf(name)} needs 1 to {WordsLengthMax} characters.");
 
+    /// <summary>The same for words that can be left out.</summary>
+    public static string? OptionalWords(string? text, [CallerArgumentExpression(nameof(text))] string name = "") =>
+        text is null ? null : Words(text, name);
+
     /// <summary>Refuses a name that could show as something else than it is, or begin a line; null passes.</summary>
     public static void Plain(string? text, [CallerArgumentExpression(nameof(text))] string name = "")
     {

@@ -6,13 +6,8 @@ namespace Growr.Features.Loans;
 internal static class LoanTrial
 {
     /// <exception cref="RefusedError">As the loan would refuse the command now.</exception>
-    public static void RequireAccepted(this Call call, ILoanCommand command)
-    {
-        var loan = Stored(call, command.EntityId);
-        var meta = new EventMeta(call.Tenant, command.CommandId, CommandDigest: "", command.By, call.Now);
-        if (loan.Decide(command, meta) is Decision<ILoanEvent>.Refused refused)
-            throw new RefusedError(refused.Refusal);
-    }
+    public static void RequireAccepted(this Call call, ILoanCommand command) =>
+        EntityTrial.RequireAccepted(call.Node, Loan.Empty(command.EntityId), command);
 
     /// <exception cref="RefusedError">LIMIT_EXCEEDED: the cost cap leaves no room for the plan's interest.</exception>
     public static void RequireWithinCostCap(Call call, LoanQueries.GetRescheduled plan)

@@ -28,7 +28,7 @@ internal sealed record AddDisbursement(
     protected override async Task<PaymentView> RunAsync(Call call)
     {
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
-        var entry = new HandEntry.Outgoing(call.IdOf(key), loan, PaymentDirection.Disbursement);
+        var entry = new HandEntry.Outgoing(call.IdOf(key), loan, PaymentDirection.Disbursement) { NamedOn = ValueDate };
         var payout = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
         if (payout.Status == PaymentStatus.Pending)
             await call.Get<Guarantors>().UseRoomAsync(loan);

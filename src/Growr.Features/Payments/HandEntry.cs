@@ -11,7 +11,7 @@ internal abstract record HandEntry(EntityId Entity)
     /// <summary>The total that is given for a part of a transfer.</summary>
     public Money? TransferTotal { get; init; }
 
-    /// <summary>The day that a confirmation names.</summary>
+    /// <summary>The day that a confirmation or a payout order names.</summary>
     public DateOnly? NamedOn { get; init; }
 
     /// <summary>Null unless a person has stated that other money rightly has its reference.</summary>

@@ -14,7 +14,7 @@ internal sealed class PaymentsFeature : IFeature
         .Service<HandEntries>().Service<ReusedReferences>().Service<IErasureGuard, HeldCashGuard>()
         .Service<UndividedTransfers>().Service<IEntryGuard, SettlementGuard>()
         .Service<RecentRepayments>().Service<IEntryGuard, RefundGuard>()
-        .Service<IDeletionGuard, HeldMoneyGuard>().Add(TransferReversalProposal.Kind)
+        .Service<IDeletionGuard, HeldMoneyGuard>().Add(TransferReversalProposal.Kind).Add(TransferTotalProposal.Kind)
         .Carried(carrying => carrying.NewKeys<PaymentEvents.PaymentAdded>("payment"))
         .Travels(Fate.GoesBack, "undivided_transfers", "undated_repayments")
         .Events(Fate.GoesBack, EntityKinds.Payments, EntityKinds.Proofs, EntityKinds.Floats)

@@ -4,7 +4,7 @@ using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Only money that was there can be missing.</summary>
+/// <summary>Money that is missing. An admin can enter only as much as was there.</summary>
 internal static class Shortages
 {
     /// <summary>Runs again at the confirmation, because other entries may have taken the money since.</summary>
@@ -27,4 +27,27 @@ internal static class Shortages
                     + $"and the day, or first enter how the money came.");
         }
     }
+
+    /// <summary>Whether the office's cash book has posted this shortage, on any day.</summary>
+    public static async Task<bool> IsPostedAsync(Call call, CashFacts shortage) =>
+        await FindAsync(call, shortage, CashEntryStatus.Posted) is not null;
+
+    /// <summary>Posts a shortage that admins have agreed on, unless it is posted already.</summary>
+    public static async Task PostAsync(Call call, CashFacts shortage, ActorId proposedBy)
+    {
+        if (await IsPostedAsync(call, shortage))
+            return;
+        if (await FindAsync(call, shortage, CashEntryStatus.Proposed) is null)
+            (await call.Node.Entities.Send(new CashFloatCommands.ProposeEntry(call.FloatOf(null), new(Ids.NewRandom()),
+                proposedBy, Ids.NewRandom(), shortage, await call.TodayAsync()))).OrThrow();
+        var proposed = await FindAsync(call, shortage, CashEntryStatus.Proposed)
+            ?? throw new RefusedError(CashProposals.Gone);
+        await CashBook.DecideAsync(call, proposed, isConfirmed: true);
+    }
+
+    private static async Task<CashEntry?> FindAsync(Call call, CashFacts shortage, CashEntryStatus status) =>
+        (await CashBook.OfAsync(call.Node, call.FloatOf(null))).FirstOrDefault(entry =>
+            entry is { Facts: { Kind: CashEntryKind.Shortage } facts } && entry.Status == status
+            && facts.Account == shortage.Account && facts.Amount == shortage.Amount
+            && Reference.IsSame(facts.Reference, shortage.Reference));
 }

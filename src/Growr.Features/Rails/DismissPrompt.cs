@@ -1,17 +1,21 @@
-using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Rails;
 
-/// <summary>Takes a prompt off `promptsWithoutReceipt`. Always true.</summary>
+/// <summary>
+/// Takes a prompt off `promptsWithoutReceipt`. A second admin must send this too, or use `confirmProposal`. False while
+/// that is still to come.
+/// </summary>
 /// <param name="Code">Its code.</param>
+/// <param name="Reason">The reason in words, which `proposals` shows.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
-internal sealed record DismissPrompt([property: Id] string Code) : Command<bool>
+internal sealed record DismissPrompt([property: Id] string Code, string? Reason = null) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
-        var id = Expected.IdOf(call.OwnTenant, Input.Id(Code));
-        (await call.Node.Entities.Send(new ExpectedCommands.EndPrompt(id, call.Command, call.User))).OrThrow();
-        return true;
+        var change = new PromptDismissal(Input.Id(Code), Input.OptionalWords(Reason));
+        return await call.Get<Proposals>().SubmitAsync(call, PromptDismissalProposal.Kind, change.Code, change)
+            == ProposalOutcome.Done;
     }
 }

@@ -15,9 +15,9 @@ internal interface IPayoutMethod
     Task<SentMoney> SendAsync(Call call, SendPayout asked);
 
     /// <summary>Takes an admin's word on a payout: a receipt if the money has moved, and null if it has not.</summary>
-    Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt);
+    Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt, string? reason);
 
-    Task<SentMoney> DismissAsync(Call call, PaymentKey key);
+    Task<SentMoney> DismissAsync(Call call, PaymentKey key, string? reason);
 }
 
 internal static class PayoutMethods

@@ -15,8 +15,11 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
             && !(money is { TransferTotal: not null, Rail: PaymentRail.MobileMoney } && arrival.TakesParts()) =>
             Reported("proof"),
         HandEntry.Held held when await reports.FindAsync(call.Tenant, held.Proof) is not null => Reported("reference"),
-        HandEntry.Outgoing { Direction: PaymentDirection.Disbursement, Loan: { Status: LoanStatus.Approved } loan } =>
-            await PaidAfterAllAsync(call, loan.Key),
+        // An order that names its day records the money that has left, under the provider's reference.
+        HandEntry.Outgoing { Direction: PaymentDirection.Disbursement, NamedOn: null } order
+            when order.Loan.Status == LoanStatus.Approved => await PaidAfterAllAsync(call, order.Loan.Key),
+        HandEntry.PaymentConfirmation { Payment.Facts: { Direction: PaymentDirection.Disbursement } facts } confirmed =>
+            await PaidAfterAllAsync(call, facts.LoanKey, confirmed.Proof),
         _ => null,
     };
 
@@ -42,12 +45,13 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
             ? (facts.Amount, await reports.DayAsync(call.Tenant, facts.At))
             : null;
 
-    /// <returns>ILLEGAL_STATE if the provider has paid a payout of this loan that was ended; otherwise null.</returns>
-    public static async Task<RefusedError?> PaidAfterAllAsync(Call call, LoanKey loan)
+    /// <returns>ILLEGAL_STATE if the provider has paid a payout of this loan that was ended, unless the proof can be
+    /// that of this payout; otherwise null.</returns>
+    public static async Task<RefusedError?> PaidAfterAllAsync(Call call, LoanKey loan, string? proof = null)
     {
         foreach (var row in await call.Get<MobileMoney>().ListedAsync(call.OwnTenant, EntityKinds.Payouts))
             if (await call.FindPayoutAsync(new(row.Key)) is { Doubt: PayoutDoubt.PaidAfterAll } paid
-                && paid.LoanKey == loan)
+                && paid.LoanKey == loan && (proof is null || !Reference.IsSame(proof, paid.Proof ?? proof)))
                 return new RefusedError(Codes.IllegalState,
                     "The provider has paid an earlier payout of this loan. Look at it under mobile money first.");
         return null;

@@ -41,22 +41,27 @@ internal sealed class MobilePayoutMethod : IPayoutMethod
         return (await call.FindPayoutAsync(asked.Key))!;
     }
 
-    public async Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt)
+    public async Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt, string? reason)
     {
-        (await call.Node.Entities.Send(new PayoutCommands.DecidePayout(
-            Payout.IdOf(call.OwnTenant, key), call.Command, call.User, receipt))).OrThrow();
+        var verdict = new PayoutVerdict(key, (await MobilePayout.ReadAsync(call, key)).View.Doubt, receipt, reason);
+        await call.Get<Proposals>().SubmitAsync(call, SettlementProposal.Kind, key.Value, verdict);
         await call.ShownAsync(key);
         return (await call.FindPayoutAsync(key))!;
     }
 
-    public async Task<SentMoney> DismissAsync(Call call, PaymentKey key)
+    public async Task<SentMoney> DismissAsync(Call call, PaymentKey key, string? reason)
     {
-        var id = Payout.IdOf(call.OwnTenant, key);
-        var sent = await call.FindPayoutAsync(key);
-        if (sent is not { Status: PayoutStatus.Failed, Doubt: null, Why: not null })
-            (await call.Node.Entities.Send(new PayoutCommands.DismissDoubt(id, call.Command, call.User))).OrThrow();
-        await call.Get<RailRefusals>().ForgetAsync(id.Tenant, sent!.Provider, key);
-        call.Get<MobileMoney>().Wake(id.Tenant);
+        var payout = (await MobilePayout.ReadAsync(call, key)).View;
+        if (await call.FindPayoutAsync(key) is { Status: PayoutStatus.Failed, Doubt: null, Why: not null })
+            await UnlistAsync(call, payout);
+        else
+            await call.Get<Proposals>().SubmitAsync(call, PayoutDismissalProposal.Kind, key.Value, new(key, reason));
         return (await call.FindPayoutAsync(key))!;
+    }
+
+    public static async Task UnlistAsync(Call call, PayoutView payout)
+    {
+        await call.Get<RailRefusals>().ForgetAsync(call.Tenant, payout.Order.Provider, payout.Key);
+        call.Get<MobileMoney>().Wake(call.Tenant);
     }
 }

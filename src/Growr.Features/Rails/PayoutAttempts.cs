@@ -19,13 +19,23 @@ internal sealed class PayoutAttempts(GrowrNode node)
     /// <summary>The payouts that came before a payment that waits.</summary>
     public async Task<List<PayoutView>> BeforeAsync(TenantId tenant, PaymentView payment)
     {
+        var earlier = await Task.WhenAll(
+            from key in await OthersAsync(tenant, payment)
+            select node.Entities.Query<PayoutView>(new GetPayout(Payout.IdOf(tenant, key))));
+        return [.. earlier.OfType<PayoutView>()];
+    }
+
+    /// <summary>The other payments of a payment's loan and direction.</summary>
+    public async Task<List<PaymentKey>> OthersAsync(TenantId tenant, PaymentView payment)
+    {
         var books = node.BooksOf(tenant);
         await books.WholeAsync();
-        var earlier = await Task.WhenAll(
-            from row in books.Read("payments").Rows(BookKeys.PaymentsOf(payment.Facts.LoanKey))
-            let other = PaymentEntry.Of(row.Value)
-            where other.Direction == payment.Facts.Direction && other.Key != payment.Key
-            select node.Entities.Query<PayoutView>(new GetPayout(Payout.IdOf(tenant, other.Key))));
-        return [.. earlier.OfType<PayoutView>()];
+        return
+        [
+            .. from row in books.Read("payments").Rows(BookKeys.PaymentsOf(payment.Facts.LoanKey))
+               let other = PaymentEntry.Of(row.Value)
+               where other.Direction == payment.Facts.Direction && other.Key != payment.Key
+               select other.Key,
+        ];
     }
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Statements;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Statements;
 
@@ -16,24 +17,26 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             ? new(kind.Name, kind.Title, (await call.Node.Dates.DaysOfAsync(call.Organization))(since - Margin))
             : null;
 
-    /// <summary>Lets money leave again if the books have all that the statement shows as paid. Always true.</summary>
+    /// <summary>Lets money leave again if the books have all that the statement shows as paid.</summary>
     /// <param name="call">Of an admin.</param>
     /// <param name="provider">Whose statement it is.</param>
     /// <param name="read">Reads the statement.</param>
     /// <param name="wishes">What the caller says of it.</param>
     /// <param name="notForLoans">Lines that do not belong in the books, as the refusal names them.</param>
     /// <param name="isComplete">See <see cref="ResumePayouts.IsComplete"/>.</param>
+    /// <returns>False while lines that are not for loans wait for a second admin.</returns>
     /// <exception cref="RefusedError">VALIDATION, or ILLEGAL_STATE with the lines that the books lack.</exception>
     public static async Task<bool> EndAsync(
         Call call, string provider, Func<StatementHints, Task<Statement>> read, StatementWishes wishes,
         IReadOnlyCollection<string> notForLoans, bool isComplete)
     {
-        if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
+        if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since } hold)
             return true;
         if (await call.Get<RestoreHolds>().OfFormerHostAsync(call.OwnTenant) is { } refusal)
             throw new RefusedError(refusal);
         var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
         var hasBalances = false;
+        List<string> notFinal = [];
         var found = await new StatementDesk(call.Node)
             .ReconcileAsync(call.Caller, async hints => Checked(await read(hints)), wishes);
         if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
@@ -47,9 +50,12 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             throw RefusedError.Invalid("isComplete", "This statement lacks payouts that the books have, so it may be "
                 + "of another account. Send one that begins before the last known payout, or confirm that it is "
                 + "complete.");
-        await call.Get<RestoreHolds>().LiftAsync(call.Tenant, provider);
-        call.Get<MobileMoney>().Wake(call.Tenant);
-        return true;
+        var currency = call.Organization.Currency;
+        var total = found.UnknownDebits(since).Select(entry => entry.Amount)
+            .Where(amount => amount.Currency == currency).Aggregate(Money.Zero(currency), (sum, one) => sum + one);
+        var resumption = new Resumption(hold, [.. found.UnknownPayouts(since, except: []).Union(notFinal)], total);
+        return await call.Get<Proposals>().SubmitAsync(call, ResumptionProposal.Kind, provider, resumption)
+            == ProposalOutcome.Done;
 
         Statement Checked(Statement statement)
         {
@@ -63,7 +69,8 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             if (!isComplete && statement.FirstUncoveredIn(new(since, today)) is { } day)
                 throw RefusedError.Invalid("isComplete", $"This statement does not show that it covers {day:O}. Send "
                     + $"the one from {since:O} until today, or confirm that it is complete.");
-            var pending = statement.PendingLines().Select(line => $"#{line}")
+            notFinal = [.. statement.PendingLines().Select(line => $"#{line}")];
+            var pending = notFinal
                 .ExceptBy(notForLoans.Select(Reference.Canonical), Reference.Canonical).Take(NamedMax).ToList();
             return pending is [] ? statement : throw new RefusedError(Codes.IllegalState,
                 $"The payments in these lines are not final yet: {string.Join(", ", pending)}. Send a later statement, "

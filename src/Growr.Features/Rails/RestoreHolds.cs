@@ -21,6 +21,4 @@ internal sealed class RestoreHolds(AccountsStore store)
         await RestoreChecklist.MarkOf(RestoreTask.Host).ReadAsync(store, tenant) is null ? null : new Refusal(
             Codes.RailUnavailable, "The former host could still pay out. Replace the secrets at your providers and "
             + "wallets, and mark that task as finished on Today.");
-
-    public Task LiftAsync(TenantId tenant, string provider) => store.DoAsync(db => Of(provider).ClearAsync(db, tenant));
 }

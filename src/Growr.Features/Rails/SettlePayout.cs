@@ -6,14 +6,16 @@ namespace Growr.Features.Rails;
 
 /// <summary>
 /// Says what became of a payout that has a `doubt`, or withdraws one that has not reached its provider. Look in the
-/// provider's statement first: a payout that is ended here can be made again. For a payout from a wallet two admins
-/// must say the same, unless it is withdrawn before it was signed or sent.
+/// provider's statement first: a payout that is ended here can be made again. Two admins must say the same, unless it
+/// is withdrawn before it was signed or sent. For mobile money the second can also use `confirmProposal`.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Proof">The provider's ID of the transfer, if the money has moved; leave it out if none has.</param>
 /// <param name="ValueDate">The day the money moved; by default the day of the order.</param>
+/// <param name="Reason">For mobile money: the reason in words, which `proposals` shows.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
-internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null)
+internal sealed record SettlePayout(
+    PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null, string? Reason = null)
     : ApprovingCommand<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)
@@ -22,6 +24,6 @@ internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOn
         var receipt = Proof is null
             ? null
             : new PayoutReceipt(Input.Words(Proof), null, await call.TodayAsync(), ValueDate ?? DateOnly.MinValue);
-        return await (await call.PayoutMethodAsync(Key)).SettleAsync(call, Key, receipt);
+        return await (await call.PayoutMethodAsync(Key)).SettleAsync(call, Key, receipt, Input.OptionalWords(Reason));
     }
 }

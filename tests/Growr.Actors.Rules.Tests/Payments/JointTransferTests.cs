@@ -75,6 +75,15 @@ public sealed class JointTransferTests
     }
 
     [Fact]
+    public void A_correction_counts_only_for_the_total_that_its_admins_saw()
+    {
+        var seen = new TotalCorrection(Half.Transfer!.Total, Admin, Reason: null);
+        var set = new ProofCommands.SetTotal(Id, Next(), Admin, Kes(9_000)) { Correction = seen };
+
+        Assert.Equal(Codes.Conflict, CodeOf(Half.After(set), set with { Total = Kes(8_000) }));
+    }
+
+    [Fact]
     public void A_repeat_must_have_the_typed_total_although_a_reported_one_counts()
     {
         var typed = PaymentExamples.AddRepayment() with { TransferTotal = Kes(9_000) };

@@ -86,6 +86,18 @@ public sealed class PayoutTests
     }
 
     [Fact]
+    public void One_admins_withdrawal_is_refused_once_the_payout_has_a_doubt()
+    {
+        var ready = Payout.Empty(Id).After(new OrderPayout(Id, Any, new("checker"), Order)).Run();
+        var silent = ready.After(new GiveUpPayout(Id, Any, Node), Decisions.Now + Payout.LeftToPeopleAfter);
+        var withdraw = new DecidePayout(Id, Any, new("admin"), null) { IsWithdrawal = true };
+        var later = new EventMeta(Id.Tenant, Any, "", withdraw.By, Decisions.Now + Payout.LeftToPeopleAfter);
+
+        Assert.IsType<Decision<IPayoutEvent>.Accepted>(ready.Decide(withdraw, later));
+        Assert.IsType<Decision<IPayoutEvent>.Refused>(silent.Decide(withdraw, later));
+    }
+
+    [Fact]
     public void Only_an_order_that_may_have_reached_this_account_uses_its_number_up()
     {
         var numbered = Order with { Attempt = new(new("l1"), PaymentDirection.Disbursement, 1) };

@@ -12,7 +12,7 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>Every command and upload counts as touching money, unless this file says why it does not.</summary>
 public sealed class MoneyCommandTests
 {
-    private static readonly string[] WithoutMoney =
+    internal static readonly string[] WithoutMoney =
     [
         // These come before any money is owed or held.
         "RejectInvestor", "RejectInvitation", "RequestInvitation", "WithdrawIntent", "DeclineLoan",
@@ -104,11 +104,11 @@ public sealed class MoneyCommandTests
         "RaiseFee",
     ];
 
-    private static IEnumerable<Type> Commands =>
+    internal static IEnumerable<Type> Commands =>
         UseCaseInfo.In(Composition.Features).Where(one => one.IsCommand).Select(one => one.Type);
 
     /// <summary>The classes that take uploads which change something.</summary>
-    private static IEnumerable<Type> Uploads =>
+    internal static IEnumerable<Type> Uploads =>
         from type in Composition.Features.Assemblies.SelectMany(assembly => assembly.GetTypes())
         from member in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
         where member.FieldType == typeof(FileUse) && member.GetValue(null) is FileUse { IsChange: true }

@@ -59,6 +59,9 @@ internal abstract class ProposalKind<TChange>(ApprovalRule rule) : IProposalKind
 
     public virtual LoanKey? LoanOf(TChange change) => null;
 
+    /// <summary>What the audit log notes of each admin's command; null for only what its arguments show.</summary>
+    public virtual AuditNote? NoteOf(TChange change) => null;
+
     /// <summary>What must be the same in a repeat of the command. Passwords are left out.</summary>
     public virtual string[] ContentOf(UseCase command)
     {

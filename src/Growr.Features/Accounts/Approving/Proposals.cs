@@ -55,6 +55,7 @@ internal sealed class Proposals(
         DecideOnceAsync(call, kind, subject, async open =>
         {
             await kind.CheckAsync(call, change);
+            call.Audit?.Note = kind.NoteOf(change);
             if (!await kind.NeedsApprovalAsync(call, change))
                 return db => AgreeAsync(db, call, kind, new(change, call.User, Approved: null, Ended: null));
             var counting = open is not null && await approvals.CountsAsync(open.By) ? open : null;
@@ -91,6 +92,7 @@ internal sealed class Proposals(
                 throw kind.NotOpen;
             var approved = await approvals.RequireAsync(call, kind.Rule, open.Act(), kind.LoanOf(open.Change));
             await kind.CheckAsync(call, open.Change);
+            call.Audit?.Note = kind.NoteOf(open.Change);
             return db => AgreeAsync(db, call, kind, new(open.Change, open.By, approved, open));
         });
 

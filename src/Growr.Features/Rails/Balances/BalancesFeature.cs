@@ -7,7 +7,7 @@ namespace Growr.Features.Rails.Balances;
 internal sealed class BalancesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<ListedMoney>().Service<ProviderBalances>().Job<BalanceJob>()
+        .Service<ListedMoney>().Service<ProviderBalances>().Job<BalanceJob>().Add(BalanceReviewProposal.Kind)
         .Travels(Fate.GoesBack, "wallet_balances")
         .Table<BalanceRow>("wallet_balances", TableOwner.Organization, table =>
         {

@@ -5,7 +5,8 @@ namespace Growr.Features.Rails.Spending;
 
 /// <summary>
 /// Says that one of `unknownSpends` does not belong in the books, such as rent. Two admins must say so, because what it
-/// has paid can be paid again afterwards. True once it is dismissed.
+/// has paid can be paid again afterwards. If it has paid a payout with the doubt PAID_AFTER_ALL, that payout is posted
+/// as a SHORTAGE. True once it is dismissed.
 /// </summary>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="Proof">As `unknownSpends` lists it.</param>
@@ -21,7 +22,7 @@ internal sealed record DismissSpend(string Provider, string Proof) : ApprovingCo
                 is not [{ State: SpendState.Unknown or SpendState.Dismissed } spend])
                 throw SpendingAccess.NoDecision;
             if (spend.State == SpendState.Unknown)
-                isDismissed = await call.Get<Proposals>().SubmitAsync(call, new SpendDismissalProposal(spend),
+                isDismissed = await call.Get<Proposals>().SubmitAsync(call, new SpendDismissalProposal(rail, spend),
                     SpendDismissalProposal.SubjectOf(spend), proof) == ProposalOutcome.Done;
         }, call.Stop);
         call.Get<PayoutJob>().Wake(rail);

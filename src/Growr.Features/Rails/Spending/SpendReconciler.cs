@@ -108,9 +108,9 @@ internal sealed class SpendReconciler(
         var transaction = SpendMatching.TransactionOf(spend.Proof);
         return spend is { Units: "0", Inputs: not "" }
             || spend.Proof.EndsWith(Sighting.OnlyFee, StringComparison.Ordinal)
-            || await node.ProofHolders.CountingAsync(tenant, spend.Proof) is not []
+            || await node.ProofHolders.IsPaidOutAsync(tenant, spend.Proof)
             || (all.Count(row => !row.IsGone && SpendMatching.TransactionOf(row.Proof) == transaction) == 1
-                && await node.ProofHolders.CountingAsync(tenant, transaction) is not []);
+                && await node.ProofHolders.IsPaidOutAsync(tenant, transaction));
     }
 
     /// <returns>Whether nothing is left to do or to show.</returns>

@@ -22,7 +22,7 @@ internal sealed class WalletPayoutMethod : IPayoutMethod
         return await sending.OfPaymentAsync(payment, loan);
     }
 
-    public Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt) =>
+    public Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt, string? reason) =>
         call.ChangePayoutAsync(key, async (rail, payout) =>
         {
             var spends = payout.Sees(rail.Kind, await call.Get<SpendingStore>().AroundAsync(rail, [payout.Row]));
@@ -42,7 +42,7 @@ internal sealed class WalletPayoutMethod : IPayoutMethod
             bool IsNamed(string proof) => proof.Equals(receipt?.Proof, StringComparison.OrdinalIgnoreCase);
         });
 
-    public Task<SentMoney> DismissAsync(Call call, PaymentKey key) =>
+    public Task<SentMoney> DismissAsync(Call call, PaymentKey key, string? reason) =>
         call.ChangePayoutAsync(key, (_, payout) => Task.FromResult<IWalletPayoutCommand>(
             new WalletPayoutCommands.Acknowledge(payout.Id, call.Command, call.User)));
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Payments;
@@ -42,11 +43,16 @@ public abstract class OfficePage : PortalPage
     /// <summary>Takes the forms of a payment that the node sends.</summary>
     internal Task<SentMoney> SettlePayoutAsync(SentForm form) => Visit.DoAsync<SentMoney>(form.Kind switch
     {
-        "paid" => new SettlePayout(new(form.Key), form.Text("proof")),
-        "unpaid" => new SettlePayout(new(form.Key)),
-        "seen" => new DismissPayout(new(form.Key)),
+        "paid" => new SettlePayout(new(form.Key), form.Text("proof"), Reason: form.Optional("reason")),
+        "unpaid" => new SettlePayout(new(form.Key), Reason: form.Optional("reason")),
+        "seen" => new DismissPayout(new(form.Key), form.Optional("reason")),
         _ => throw form.Unknown,
     });
+
+    /// <summary>What a page says after one of those forms for mobile money.</summary>
+    internal string SaidOf(SentMoney sent) => sent is { Doubt: null, Status: PayoutStatus.Paid or PayoutStatus.Failed }
+        ? T["What became of the payout is noted."]
+        : Visit.Proposed;
 
     /// <summary>An agent may not look up colleagues.</summary>
     internal async Task<string> StaffNameAsync(ActorId id) => id != Visit.Caller.User && !SeesAll

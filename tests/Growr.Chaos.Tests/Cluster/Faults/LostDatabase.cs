@@ -44,10 +44,12 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Back
         var held = await Assert.ThrowsAsync<InvalidDataException>(() => _office.SendAsync(loan, payment));
         Assert.Contains("RAIL_UNAVAILABLE", held.Message, StringComparison.Ordinal);
         var first = (await _office.Paybill.PaidOutAsync()).Single(one => one.To == loan.Phone);
-        await _office.Admin.ChangeAsync("resumePayouts", $"""
+        var resumption = $"""
             provider: "MPESA", notForLoans: ["{first.Receipt}"], isComplete: true,
             statement: "Date,Amount,Reference\n{TimeProvider.System.GetUtcNow():yyyy-MM-dd},-{loan.Amount},{first.Receipt}"
-            """, selection: null);
+            """;
+        await _office.Admin.ChangeAsync("resumePayouts", resumption, selection: null);
+        await _office.SecondAdmin.ChangeAsync("resumePayouts", resumption, selection: null);
         await _office.SendAsync(loan, payment);
         var assignment = $"key: \"{arrival}\", loanKey: \"{loan.Key}\"";
         await _office.Admin.ChangeAsync("assignArrival", assignment, "key");

@@ -10,6 +10,7 @@ using Growr.Features.Erasures;
 using Growr.Features.Investing;
 using Growr.Features.Operating;
 using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Simulation;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
@@ -104,7 +105,7 @@ public sealed class CopyTests(CopiedOffice office) : IClassFixture<CopiedOffice>
         await lender.DoAsync(new FinishRestoreTask(RestoreTask.Host));
         await RefusesAsync("statement", lender.DoAsync(new SendPayout(payout.Key), lender.SecondAdmin));
         await RefusesAsync("do not have: OLD0000001", lender.DoAsync(resume));
-        await lender.DoAsync(resume with { NotForLoans = ["OLD0000001"] });
+        await lender.BothAsync(resume with { NotForLoans = ["OLD0000001"] });
         await lender.DoAsync(new SendPayout(payout.Key), lender.SecondAdmin);
         await first.Node.IdleAsync();
         Assert.Equal(1, office.Mpesa.PayoutsOf(Tenant));

@@ -134,6 +134,13 @@ public sealed class CostDebtTests
         await InvestorSeesAsync(debt: null, lost: "0", covered: "50000");
     }
 
+    /// <summary>The lender whose first project has covered its costs.</summary>
+    internal async Task<Lender> InDebtAsync(PortalNode node)
+    {
+        await OpenAsync(new(), node);
+        return Lender;
+    }
+
     private async Task OpenAsync(FormWalk walk, PortalNode node)
     {
         _scene = await new Scene(walk, node, await FoundAsync(node.Api.Gate)).OpenAsync();

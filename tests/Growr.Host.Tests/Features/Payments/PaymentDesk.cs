@@ -41,6 +41,13 @@ internal static class PaymentDesk
         new((await lender.AskAsync(new ListProposals())).Edges
             .Last(edge => subject is null || edge.Node.Subject == subject).Node.Id);
 
+    /// <summary>For a decision that both admins send.</summary>
+    public static async Task<T> BothAsync<T>(this Lender lender, Command<T> command)
+    {
+        await lender.DoAsync(command);
+        return await lender.DoAsync(command, lender.SecondAdmin);
+    }
+
     /// <summary>Gives mobile money to a loan that was not suggested, with a second admin.</summary>
     public static async Task<ArrivedMoney> AssignAsync(this Lender lender, string arrival, LoanKey loan)
     {

@@ -123,6 +123,7 @@ public sealed class TransferTests
         inbox.Says("is not divided yet: FT2601");
         var listed = inbox.LinkTo("office/money/transfer");
         await scene.SendAsync(scene.Admin, listed, "total", $"transferTotal={(due + due).ToDecimalString()}");
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
         var elsewhere = new AddRepayment(loans[1], due, PaymentRail.MobileMoney, "FT2601", TransferTotal: due + due);
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(elsewhere)).Code);
         await scene.SendAsync(scene.Admin, page, "divide");

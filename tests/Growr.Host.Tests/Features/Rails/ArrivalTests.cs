@@ -302,7 +302,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         var key = (await house.ArrivalAsync(id, ArrivalStatus.Unmatched)).Key;
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ReturnArrival(key)));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new AssignArrival(key, loan)));
-        Assert.Equal(ArrivalStatus.Dismissed, (await Lender.DoAsync(new DismissArrival(key, "By hand"))).Status);
+        Assert.Equal(ArrivalStatus.Dismissed, (await Lender.BothAsync(new DismissArrival(key, "By hand"))).Status);
         Assert.Equal([Kes("400")], await RepaidAsync(loan));
         await house.Sim.ReverseAsync(id);
         await Lender.DoAsync(new CheckArrival(key));

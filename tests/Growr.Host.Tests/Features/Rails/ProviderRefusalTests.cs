@@ -5,6 +5,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Web.Portals;
 using static Growr.Host.Tests.Features.Rails.ArrivalTests;
@@ -179,7 +180,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
         Assert.Equal(1, await GaugeAsync("payouts.waiting"));
         await _house.PassAsync(TimeSpan.FromHours(1));
-        await Lender.DoAsync(new SettlePayout(lost.Key));
+        await Lender.BothAsync(new SettlePayout(lost.Key));
 
         await Sim.ModeAsync(new { payout = "ok" });
         var next = await SendAsync(lost.LoanKey);

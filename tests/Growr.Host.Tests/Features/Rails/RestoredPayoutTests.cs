@@ -56,8 +56,8 @@ public sealed class RestoredPayoutTests : IDisposable
 
         await IncompleteOnesAreRefusedAsync(lender, provider);
 
-        // An admin wrongly says that these two were not for loans. The provider still knows their orders.
-        await lender.DoAsync(resume with { NotForLoans = [receipts[0], receipts[1]], IsComplete = false });
+        // Two admins wrongly say that these two were not for loans. The provider still knows their orders.
+        await lender.BothAsync(resume with { NotForLoans = [receipts[0], receipts[1]], IsComplete = false });
         Assert.Equal(receipts[0], (await PayOutAsync(house, plain)).Proof);
         Assert.Equal(PayoutStatus.Failed, (await PayOutAsync(house, retried)).Status);
         Assert.Equal(receipts[1], (await PayOutAsync(house, retried)).Proof);
@@ -106,6 +106,7 @@ public sealed class RestoredPayoutTests : IDisposable
         (await admin.UploadAsync(page, "resume:", Statement([]))).Says("I have checked with the provider");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
         await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001", "isComplete=yes");
+        await house.Lender.DoAsync(await house.Lender.ConfirmationAsync(), house.Lender.SecondAdmin);
         (await admin.GetAsync(page)).Says("No payouts are held.");
         await house.PayoutAsync(payment.Key, one => one.Status == PayoutStatus.Paid, seconds: 30);
         Assert.Single(await house.SimsAsync("payouts"));
@@ -125,6 +126,7 @@ public sealed class RestoredPayoutTests : IDisposable
         refused = await admin.PostAsync(page, refused.Form("resume:columns", "notForLoans=RENT000001"));
         refused.Says("I have checked with the provider");
         await admin.PostAsync(page, refused.Form("resume:columns", "isComplete=yes", "notForLoans=RENT000001"));
+        await house.Lender.DoAsync(await house.Lender.ConfirmationAsync(), house.Lender.SecondAdmin);
 
         Assert.Empty(await house.Lender.AskAsync(new ListRestoreHolds()));
     }
@@ -139,7 +141,7 @@ public sealed class RestoredPayoutTests : IDisposable
         ]);
 
         Assert.Contains("do not have: RENT000001.", (await house.Lender.RefusalAsync(resume)).Message);
-        Assert.True(await house.Lender.DoAsync(resume with { NotForLoans = ["RENT000001"] }));
+        Assert.True(await house.Lender.BothAsync(resume with { NotForLoans = ["RENT000001"] }));
     }
 
     private const string OddStatement = "Wann,Netto,Wofuer\n2026-01-12,-880,RENT000001";

@@ -51,7 +51,7 @@ internal static class MobileMoves
         play.Tell($"A relative pays {slip.Amount:N2} for {borrower.Name}.");
         var keys = await play.BothAsync(office => ArriveAsync(office, slip, "school fees"));
         await AssignAsync(play.Careful);
-        await play.Careless.DoAsync(new DismissArrival(keys[play.Careless], "Not ours"));
+        Assert.Equal(1, await play.Careless.DecideInInboxAsync(new DismissArrival(keys[play.Careless], "Not ours")));
         play.Err("dismisses it", () => AssignAsync(play.Careless));
 
         async Task AssignAsync(Office office) =>

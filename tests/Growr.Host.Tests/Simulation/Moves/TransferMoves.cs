@@ -31,7 +31,8 @@ internal static class TransferMoves
         var wrong = await careless.DoAsync(PartOf(careless, second, Math.Ceiling(secondShare / 10), mistyped));
         play.Err("mistypes the total and one part", async () =>
         {
-            await careless.DoAsync(new CorrectTransferTotal(PaymentRail.Bank, slip.Reference, slip.Amount.Kes()));
+            Assert.Equal(1, await careless.DecideInInboxAsync(
+                new CorrectTransferTotal(PaymentRail.Bank, slip.Reference, slip.Amount.Kes())));
             await RepaymentMoves.ReverseAsync(careless, wrong.Key);
             Assert.Contains((await careless.AskAsync(new ListUndividedTransfers())).Edges,
                 edge => edge.Node.Proof == slip.Reference && edge.Node.Rest == secondShare.Kes());

@@ -57,7 +57,8 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await admin.GoAsync("office/money");
         await admin.SeesAsync("No payment is under way.");
         await admin.GoAsync(Mobile);
-        await admin.SendAsync("paid:", "proof=FROM STATEMENT");
+        await admin.SendAsync("paid:", "proof=FROM STATEMENT", "reason=It is in the statement");
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
         Assert.Equal(PayoutStatus.Paid, (await lender.AskAsync(new FindPayout(silent.Key)))!.Status);
 
         await house.Sim.ModeAsync(new { mute = false });

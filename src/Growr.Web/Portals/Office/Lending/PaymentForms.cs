@@ -138,11 +138,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             : T["No text message can be sent. Pass on the link below yourself."]);
     }
 
-    private async Task SettleAsync()
-    {
-        await page.SettlePayoutAsync(form);
-        Visit.Done(said: T["What became of the payout is noted."]);
-    }
+    private async Task SettleAsync() => Visit.Done(said: page.SaidOf(await page.SettlePayoutAsync(form)));
 
     private async Task ReverseAsync()
     {

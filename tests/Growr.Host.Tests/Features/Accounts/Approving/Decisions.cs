@@ -45,6 +45,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["record a payout"] = new(ApprovalRule.RecordingPayout, one => one.RecordedPayoutAsync()),
         ["settle a payout"] = new(ApprovalRule.SettlingPayout, one => one.SettlementAsync()),
         ["dismiss a spend"] = new(ApprovalRule.DismissingSpend, one => one.SpendAsync()),
+        ["dismiss an arrival"] = new(ApprovalRule.DismissingArrival, one => one.DismissalAsync()),
+        ["correct a total"] = new(ApprovalRule.CorrectingTransfer, one => one.TotalAsync()),
         ["connect a wallet"] = new(ApprovalRule.ConnectingWallet, one => one.WalletAsync()),
         ["assign dismissed money"] = new(ApprovalRule.AssigningArrival, one => one.ArrivalAsync()),
         ["set a rate"] = new(ApprovalRule.SettingRate, one => one.RateAsync()),
@@ -136,8 +138,22 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var (loan, _) = await Office.LoanAsync();
         await paying.SeeAsync(MemoryRail.Payment(PayingOffice.Target, 9_000));
         var money = Assert.Single(await Office.PaymentsAsync());
-        await DoAsync(new DismissArrival(money.Key, "Sent back."));
+        await paying.BothAsync(new DismissArrival(money.Key, "Sent back."));
         return await TwiceAsync(new AssignArrival(money.Key, loan), now => now.Status == ArrivalStatus.Booked);
+    }
+
+    private async Task<Confirm> DismissalAsync()
+    {
+        await paying.SeeAsync(MemoryRail.Payment(PayingOffice.Target, 9_000));
+        await DoAsync(new DismissArrival(Assert.Single(await Office.PaymentsAsync()).Key, "Sent back."));
+        return await FromInboxAsync();
+    }
+
+    private async Task<Confirm> TotalAsync()
+    {
+        var (loan, _) = await Office.LoanAsync();
+        await DoAsync(new AddRepayment(loan, Office.Of(500), PaymentRail.Bank, "FT1", TransferTotal: Office.Of(900)));
+        return await TwiceAsync(new CorrectTransferTotal(PaymentRail.Bank, "FT1", Office.Of(700)), isDone => isDone);
     }
 
     private Task<Confirm> RateAsync() =>

@@ -30,6 +30,7 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     public static TheoryData<string> Names => [.. Decisions.All.Keys];
 
     // PolicyTests has the relaxing, which does not exist under SOLE.
+    // Dismissing a payout or a prompt, and reviewing a balance, are in OneAdminTests.
     // A provider needs its simulator, and is in ProviderAccountTests and RestoredPayoutTests.
     // Imports need approval only under STRICT, and are in SecondAccountTests.
     // A backdated holiday or meeting needs days to pass, and is in CalendarTests.
@@ -42,7 +43,8 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
     // Copies and moves need a bucket, and are in AutomaticCopyTests, StoppedCopyTests and LaterHostTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
-        [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.RefundingWithoutProof,
+        [ApprovalRule.DismissingPayout, ApprovalRule.DismissingPrompt, ApprovalRule.ReviewingBalance,
+            ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof, ApprovalRule.RefundingWithoutProof,
             ApprovalRule.EndingSafeguards, ApprovalRule.BackdatingHoliday,
             ApprovalRule.BackdatingMeeting, ApprovalRule.CancellingPaidLoan, ApprovalRule.ReturningAlikeMoney,
             ApprovalRule.RaisingGuaranteeLimit,

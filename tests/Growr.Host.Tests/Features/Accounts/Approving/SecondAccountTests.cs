@@ -1,4 +1,3 @@
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
@@ -29,8 +28,8 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
         var (lender, today, (running, member)) = (office.Lender, await office.TodayAsync(), await office.LoanAsync());
         var first = await lender.AdminAsync(by: lender.Operator);
         var own = await lender.AdminAsync(by: first);
-        Assert.Equal(Codes.IllegalState, await CodeOfAsync(ImportLateLoanAsync(office, member, today, first)));
-        var late = await ImportLateLoanAsync(office, member, today);
+        Assert.Equal(Codes.IllegalState, await CodeOfAsync(LateLoan.ImportAsync(office, member, today, first)));
+        var late = await LateLoan.ImportAsync(office, member, today);
 
         Command<LoanView>[] changes =
         [
@@ -82,7 +81,7 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
         Assert.Equal(2, (await lender.AskAsync(new ListLoans())).Edges.Count());
         Assert.Empty(await lender.AskAsync(new ListImportProposals()));
 
-        Task<string?> TryAsync(Caller by, DateOnly on) => CodeOfAsync(ImportLateLoanAsync(office, member, on, by));
+        Task<string?> TryAsync(Caller by, DateOnly on) => CodeOfAsync(LateLoan.ImportAsync(office, member, on, by));
     }
 
     [Fact]
@@ -104,21 +103,4 @@ public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<Wallet
 
     private static async Task<string?> CodeOfAsync(Task work) =>
         ((RefusedError?)await Record.ExceptionAsync(() => work))?.Refusal.Code;
-
-    private static async Task<LoanKey> ImportLateLoanAsync(
-        WalletOffice office, Member member, DateOnly today, Caller? by = null)
-    {
-        var list = "Phone,Loan amount,Paid out on,Instalments,Principal owed,Interest owed,Next due date\n"
-            + $"{member.Phone},12000,{today.AddMonths(-12):O},6,12000,700,{today.AddMonths(-11):O}";
-        var form = ImportForm.Of(_ => null) with
-        {
-            IsDryRun = false,
-            ProjectKey = office.Project,
-            On = today.AddDays(-20),
-        };
-        var answer = await office.Gate.Get<FileTurns>().WorkAsync(
-            office.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => office.Gate.Get<LoanImport>().RunAsync(by ?? office.Lender.Admin, file, form), default);
-        return answer.Rows.Cast<LoanImportRow>().Single().LoanKey!.Value;
-    }
 }

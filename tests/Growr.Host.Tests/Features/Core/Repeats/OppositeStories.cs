@@ -22,6 +22,7 @@ using Growr.Features.Sheets;
 using Growr.Features.Tenancy;
 using Growr.Features.Timelines;
 using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
@@ -153,10 +154,9 @@ internal sealed class OppositeStories : IAsyncLifetime
         await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false));
         await DoAsync(new RejectReversal(payment.Key));
         await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false), _lender.SecondAdmin);
-        var prompt = new ExpectedFacts("MPESA", loan, Kes("100"), true);
-        await _node.Node.Entities.Send(new ExpectedCommands.Announce(
-            Expected.IdOf(_lender.Tenant, "PROMPT"), new("prompt"), _member.Id, prompt));
-        await DoAsync(new DismissPrompt("PROMPT"));
+        var dismissal = new DismissPrompt(await _lender.PromptWithoutReceiptAsync(loan));
+        await DoAsync(dismissal);
+        await DoAsync(dismissal, _lender.SecondAdmin);
         var charge = new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("50"), "QK200", today);
         await DoAsync(new RejectCashEntry((await DoAsync(charge)).Proposal!.Id));
         var refund = new ProposeRefund(

@@ -1,9 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Support;
 using Microsoft.EntityFrameworkCore;
@@ -30,7 +30,8 @@ public sealed class ProviderBalanceTests
         Assert.Equal(("45500", null), (await ReadAsync(house)).Differences());
         var pages = await LightningOffice.PagesAsync(house.Portal, lender);
         (await pages.GetAsync("office")).Says("has left the account without a listed transaction");
-        await pages.DoAsync("office/money/providers", "review");
+        await pages.DoAsync("office/money/providers", "review", "reason=MTN took it back");
+        await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
         Assert.Equal((null, null), (await ReadAsync(house)).Differences());
 
         // Rows of release 1.2.0 have no amounts until they are looked at again.
@@ -53,8 +54,7 @@ public sealed class ProviderBalanceTests
     public async Task MPesa_tells_both_balances_by_callback_until_it_refuses_the_operator()
     {
         await using var house = await PhoneHouse.StartAsync();
-        await ArrivalTests.RefusesAsync(Codes.RailUnavailable, ConnectAsync("yes"));
-        await ConnectAsync("on");
+        await ConnectAsync();
         await ReadAsync(house);
         await house.PayOutAsync(await house.Lender.SignedAsync());
         await house.PayAsync(new { amount = 500 });
@@ -70,10 +70,9 @@ public sealed class ProviderBalanceTests
         await house.PassAsync(TimeSpan.FromMinutes(10));
         Assert.Equal(asked, await QuestionsAsync());
 
-        Task ConnectAsync(string readBalance) =>
+        Task ConnectAsync() =>
             house.Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, new Dictionary<string, string>(MomoSim.MpesaSettings)
             {
-                ["readBalance"] = readBalance,
                 ["payoutShortCode"] = "600998",
                 ["payoutConsumerKey"] = "b2c-key",
                 ["payoutConsumerSecret"] = "b2c-secret",

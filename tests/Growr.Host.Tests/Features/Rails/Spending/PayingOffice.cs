@@ -12,6 +12,9 @@ using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
 
@@ -24,6 +27,14 @@ public sealed class PayingHouse : IAsyncDisposable
         await new PayingOffice(await House.OfficeAsync(currency), manner).ConnectAsync();
 
     internal void Pass(int hours) => House.Portal.Clock.Advance(TimeSpan.FromHours(hours));
+
+    internal async Task PassDaysAsync(Lender lender, int days)
+    {
+        await House.Portal.Node.IdleAsync();
+        Pass(hours: 24 * days);
+        if (days > 0)
+            await new EndOfDay(House.Portal.Node, lender.Tenant).CloseAsync(House.Portal.Clock.Today.AddDays(-1));
+    }
 
     public ValueTask DisposeAsync() => House.DisposeAsync();
 }

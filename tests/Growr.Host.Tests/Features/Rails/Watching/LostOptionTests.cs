@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
@@ -39,7 +40,8 @@ public sealed class LostOptionTests : WatchedTests
                 Office.DoAsync(new AddRepayment(loan, Office.Of(100_000), PaymentRail.Rootstock, paid.Proof[..64]))),
             () => RefusedAsync(Codes.Validation,
                 Office.DoAsync(new AddRepayment(loan, Office.Of(700), PaymentRail.Rootstock, "SLIP 7"))),
-            async () => Assert.Equal(stray.Token, (await Office.DoAsync(new DismissArrival(stray.Key, "Ours"))).Token),
+            async () => Assert.Equal(stray.Token,
+                (await Office.Lender.BothAsync(new DismissArrival(stray.Key, "Ours"))).Token),
             async () => Assert.Contains("is not set up", Assert.Single(
                 (await Office.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)).Advice),
             async () =>

@@ -10,6 +10,7 @@ using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
+using Growr.Host.Tests.Features.Payments;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Actors.Rails.ArrivalStatus;
 using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
@@ -280,7 +281,7 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant.", EnteredWrongly: false));
         await Office.DoAsync(new ReversePayment(money.PaymentKey!.Value, "Not meant.", EnteredWrongly: false), Second);
         Assert.Equal(ArrivalDoubt.RepaymentReversed, (await FindAsync(paid)).Doubt);
-        await Office.DoAsync(new DismissArrival(money.Key, "Sent back."));
+        await Office.Lender.BothAsync(new DismissArrival(money.Key, "Sent back."));
         await SeeAsync(paid with { IsGone = true });
         var renumbered = paid with { Proof = $"{paid.Proof[..^1]}7" };
         Assert.Equal(ArrivalDoubt.CameAgain, (await SeeAsync(renumbered)).Doubt);

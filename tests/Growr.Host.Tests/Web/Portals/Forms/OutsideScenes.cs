@@ -124,7 +124,7 @@ internal static class OutsideScenes
         await scene.SeeAsync("office/money/mobile");
         await house.Sim.ModeAsync(new { mute = false, result = 1 });
         await house.PayOutAsync(await lender.SignedAsync());
-        await house.Gate.Get<MobileMoney>().RunNowAsync(lender.Tenant);
+        await lender.SendByPhoneAsync(new(RailOutcome.Failed), new(RailOutcome.Done));
         foreach (var place in (string[])["office", "office/money/mobile", "office/money/providers"])
             await scene.SeeAsync(place);
     }
