@@ -9,24 +9,19 @@ internal static class AdminAccess
     /// <summary>The caller as an admin; null for operators and agents.</summary>
     public static ActorId? AsAdmin(this Call call) => call.Caller.Role == Role.OriginatorAdmin ? call.User : null;
 
-    /// <summary>An admin who could move or reset an operator's account would get the whole node.</summary>
-    /// <exception cref="RefusedError">FORBIDDEN.</exception>
-    public static void RequireMayOpen(this Call call, User user)
-    {
-        if (user.HasOperatorRights && call.Caller.Role != Role.NodeOperator)
-            throw new RefusedError(Codes.Forbidden, "This account also operates the node. Ask another operator, or "
-                + "run growr operator recover on the node's machine.");
-    }
-
-    /// <summary>For a new password or a new address, with which the caller could sign in to the account.</summary>
+    /// <summary>For a new password, a new address or a removed authenticator, which help to take an account over.
+    /// </summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>
     public static async Task RequireMayTakeAsync(this Call call, User user)
     {
-        call.RequireMayOpen(user);
+        // An admin who could move or reset an operator's account would get the whole node.
+        if (user.HasOperatorRights && call.Caller.Role != Role.NodeOperator)
+            throw new RefusedError(Codes.Forbidden, "This account also operates the node. Ask another operator, or "
+                + "run growr operator recover on the node's machine.");
         // The admin who has set up the node also calls as an operator, and could then sign for its investors.
         if (ResetPassword.IsBeyondAdmins(user)
             && await call.Get<UserAccounts>().FindAsync(call.User) is { Type: UserType.OriginatorAdmin })
-            throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can make this code.");
+            throw new RefusedError(Codes.Forbidden, "Only an operator who is not an admin can do this.");
         if (!UserLifecycle.IsMember(user.Type) && await call.Get<Operators>().MayBeAdminsAsync(call.User))
             throw new RefusedError(Codes.Forbidden, "The admin who set up this node may be behind your account. Run "
                 + "growr operator recover on the node's machine to register a separate operator.");

@@ -16,7 +16,7 @@ internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
         // At a screen that was left open, nothing but the password would protect the account.
         var found = await call.OtherAsync(UserId, "You cannot reset your own authenticator here. Replace it with "
             + "`beginSecondFactor` and one of your codes or recovery codes.");
-        call.RequireMayOpen(found);
+        await call.RequireMayTakeAsync(found);
         var user = await call.EndingSessionsAsync(
             await call.Get<SecondFactors>().TakeAwayAsync(UserId, call.Command, call.Caller));
         await call.TellAdminsAsync(Notice.AdminReset, user);

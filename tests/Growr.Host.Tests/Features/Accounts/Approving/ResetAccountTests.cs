@@ -169,6 +169,9 @@ public sealed class ResetAccountTests(WalletHouse house) : IClassFixture<WalletH
         await RefusesAsync("The admin who set up this node", anybody.DoAsync(reset, invited));
         await RefusesAsync("The admin who set up this node", anybody.DoAsync(move, invited));
         await RefusesAsync("Only an operator who is not an admin", anybody.DoAsync(move, operating));
+        var removal = new ResetSecondFactor(investor.User);
+        await RefusesAsync("Only an operator who is not an admin", anybody.DoAsync(removal, operating));
+        await RefusesAsync("The admin who set up this node", anybody.DoAsync(removal, invited));
 
         var code = (await InProcess.RunAsync("operator", "recover", "--data", node.Node.Settings.DataFolder, "--json"))
             .Json.GetProperty("setupCode").GetString()!;
