@@ -23,7 +23,6 @@ internal sealed class Daraja : IMoneyProvider
         new("payoutConsumerSecret", IsSecret: true, IsRequired: false),
         new("payoutInitiatorName", IsRequired: false),
         new("payoutSecurityCredential", IsSecret: true, IsRequired: false),
-        new("readBalance", IsRequired: false),
     ], account => new Daraja(account));
 
     private readonly ProviderAccount _account;
@@ -56,6 +55,10 @@ internal sealed class Daraja : IMoneyProvider
     private string? PayoutInitiator => Setting("payoutInitiatorName") ?? Initiator;
     private string? PayoutCredential => Setting("payoutSecurityCredential") ?? Credential;
 
+    // The sandbox cannot list payments, and a simulator on this machine has no real ones.
+    private bool IsLive => _account.Url is { IsLoopback: false, Host: not SandboxHost };
+    private bool LacksPullNumber => IsLive && Paybill is not null && PullNumber is null;
+
     public bool Takes(OrderKind kind) => kind switch
     {
         OrderKind.Prompt => Paybill is not null && Setting("passkey") is not null,
@@ -79,6 +82,9 @@ internal sealed class Daraja : IMoneyProvider
 
     public async Task<string?> ConnectAsync(Uri confirmation, CancellationToken stop)
     {
+        if (LacksPullNumber)
+            return "A live paybill needs its pull number, so that payments whose report is lost are found. Enter the "
+                + "phone number that is registered with the short code.";
         if (ForbiddenWords.FirstOrDefault(word => Has(confirmation.AbsoluteUri, word)) is { } forbidden)
             return $"M-Pesa does not call addresses that contain \"{forbidden}\". Change the node's public URL.";
         if (!_account.Web.MayAsk(confirmation) || HasLocalName(confirmation))
@@ -86,8 +92,6 @@ internal sealed class Daraja : IMoneyProvider
         if ((Setting("payoutConsumerKey") is null) != (Setting("payoutConsumerSecret") is null)
             || (Setting("payoutInitiatorName") is null) != (Setting("payoutSecurityCredential") is null))
             return "For payouts, enter a key together with its secret, and an operator together with its credential.";
-        if (Setting("readBalance")?.ToUpperInvariant() is not (null or "ON") || !Balances.All(Takes))
-            return "For the balance, enter on or nothing. It needs an operator and its credential.";
         if (!await _api.SignInAsync(stop))
             return "M-Pesa did not issue a token. Check the URL, the consumer key and the consumer secret.";
         if (!await _payoutApi.SignInAsync(stop))
@@ -185,7 +189,7 @@ internal sealed class Daraja : IMoneyProvider
         DateTimeOffset from, DateTimeOffset to, CancellationToken stop)
     {
         var payments = new List<RailPayment>();
-        if (PullNumber is null) return payments;
+        if (PullNumber is null) return LacksPullNumber ? null : payments;
         var seen = new HashSet<string?>();
         for (int page = 0, offset = 0; page < PagesMax; page++)
         {
@@ -209,13 +213,14 @@ internal sealed class Daraja : IMoneyProvider
         return null;
     }
 
-    public IReadOnlyList<OrderKind> Balances => Setting("readBalance") is null ? []
-        : Paybill is null ? [OrderKind.Payout]
+    public IReadOnlyList<OrderKind> Balances => Paybill is null ? [OrderKind.Payout]
         : PayoutShortCode == ShortCode ? [OrderKind.Check]
         : [OrderKind.Check, OrderKind.Payout];
 
     public async Task<RailNews> AskBalanceAsync(RailOrder order, CancellationToken stop)
     {
+        if (!Takes(order.Kind))
+            return new RailNews(RailOutcome.Unknown) { Why = "NOT_SET_UP", Cause = RefusalCause.Role };
         var isPayout = order.Kind == OrderKind.Payout;
         var answer = await PostAsync("mpesa/accountbalance/v1/query", new
         {
@@ -375,6 +380,7 @@ internal sealed class Daraja : IMoneyProvider
     // The timeout of a payout itself, as opposed to that of a question about it.
     private const string DroppedEnding = "dropped";
     private const string BalanceEnding = "balance";
+    private const string SandboxHost = "sandbox.safaricom.co.ke";
     private const string PayoutPath = "mpesa/b2c/v3/paymentrequest";
     private const string NoTicket = "ws_CO_010120200000000000", NoReceipt = "AAA0000000";
     private const long PayoutCentsMin = 10 * 100;
