@@ -57,6 +57,9 @@ public sealed class CarriedTests(PostgresServer server) : IAsyncDisposable
         Assert.Equal(5, before.Count);
 
         await MoveAsync();
+        Assert.Equal(1, (await ImportAsync(loans)).Counts["REFUSED"]);
+        await _lender.DoAsync(new AddMember(
+            new() { Type = Actors.Tenancy.UserType.Borrower, Name = "Wanjiru E", Phone = "+254711000774" }));
         var answer = await ImportAsync(loans);
         Assert.Equal(before, await LoanKeysAsync());
         Assert.Equal(4, answer.Counts["KNOWN"]);
