@@ -9,7 +9,7 @@ namespace Growr.Host.Tests.Upgrades;
 /// </summary>
 internal sealed class RecordedData : IDisposable
 {
-    public static readonly int[] Formats = [1, 2, 3, 4, 5, 6];
+    public static readonly int[] Formats = [1, 2, 3, 4, 5, 6, 7];
 
     private RecordedData(RecordedOffice office, string? database)
     {

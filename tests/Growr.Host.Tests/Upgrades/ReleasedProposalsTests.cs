@@ -12,7 +12,7 @@ namespace Growr.Host.Tests.Upgrades;
 [Slow]
 public sealed class ReleasedProposalsTests(PostgresServer server)
 {
-    public static TheoryData<string> Formats => ["format-4", "format-5", "format-6"];
+    public static TheoryData<string> Formats => ["format-4", "format-5", "format-6", "format-7"];
 
     // A leap of over 31 days would make the node doubt its clock.
     private static readonly TimeSpan BeyondEveryLifetime = TimeSpan.FromDays(30);
@@ -34,7 +34,7 @@ public sealed class ReleasedProposalsTests(PostgresServer server)
         await ApprovesAsync(node, "spend", "wallet", "provisions", "provider");
     }
 
-    [Theory, Requires(Need.PostgreSql), InlineData(4), InlineData(5), InlineData(6)]
+    [Theory, Requires(Need.PostgreSql), InlineData(4), InlineData(5), InlineData(6), InlineData(7)]
     public async Task The_proposals_in_a_database_can_be_approved_too(int format)
     {
         using var data = await RecordedData.InDatabaseAsync(format, server);
