@@ -27,7 +27,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
     {
         await _house.InitializeAsync();
         // The answer to the trial must not meet the mode of a test.
-        await _house.UntilAsync(async () => await _house.SimsAsync("callbacks"), calls => calls.Count > 0);
+        await _house.UntilAsync(CallbacksAsync, calls => calls.Count > 0);
     }
 
     public ValueTask DisposeAsync() => _house.DisposeAsync();
@@ -160,7 +160,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await _house.PassAsync(TimeSpan.FromMinutes(16));
 
         await _house.PayoutAsync(dropped.Key, one => one.Doubt is not null);
-        await _house.UntilAsync(async () => await _house.SimsAsync("callbacks"), calls => calls.Count == 4);
+        await _house.UntilAsync(CallbacksAsync, calls => calls.Count == 4);
         Assert.Null((await _house.PayoutAsync(queued.Key, one => one.Why == "2033")).Doubt);
         Assert.Equal(1, await GaugeAsync("payouts.doubted"));
     }
@@ -334,4 +334,11 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
 
     private async Task PaidOnceAsync(int payouts) => Assert.Equal(Enumerable.Repeat(1, payouts),
         (await _house.SimsAsync("payouts")).Select(one => one.GetProperty("requests").GetInt32()));
+
+    // The balance is read all the time, whatever a test does.
+    private async Task<List<string>?> CallbacksAsync() =>
+    [
+        .. (await _house.SimsAsync("callbacks")).Select(call => call.GetProperty("url").GetString()!)
+            .Where(url => !url.EndsWith("/balance", StringComparison.Ordinal)),
+    ];
 }
