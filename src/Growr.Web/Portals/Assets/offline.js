@@ -83,16 +83,18 @@ function page (event, key, portal, form) {
   var isAnswered = false
   var loaded = fetch(event.request).then(function (answer) {
     isAnswered = true
-    if (isBorrowers && isWhole(answer)) event.waitUntil(keep(key, answer.clone()))
     return answer
   })
+  // An event that a copy has answered can no longer be prolonged.
+  event.waitUntil(loaded.then(function (answer) {
+    if (!isBorrowers || answer.status >= 502) return
+    return Promise.all([isWhole(answer) && keep(key, answer.clone()), form && form !== key && renew(form)])
+  }))
   function copy (why) {
     return swept.then(function () { return find(key) }).then(function (kept) { return kept && marked(kept, why) })
   }
   var answered = loaded.then(function (answer) {
-    if (answer.status >= 502) return copy('down').then(function (kept) { return kept || answer })
-    if (form && form !== key && isBorrowers) event.waitUntil(renew(form))
-    return answer
+    return answer.status < 502 ? answer : copy('down').then(function (kept) { return kept || answer })
   }, function (fault) {
     return copy('away').then(function (kept) { return kept || elsewhere(portal, fault) })
   })
