@@ -17,6 +17,9 @@ internal sealed class HiddenParts(HiddenAnswers answers)
     /// <summary>What was left out, included or rounded, in sentences.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
+    /// <summary>Whether a row of the present sheet had a value.</summary>
+    public bool HasValues { get; private set; }
+
     public void LeaveOut(Worksheet sheet) => _notes.Add(
         $"The sheet {TypedText.Quoted(sheet.Name)} is hidden, so it is left out. Unhide it if it belongs to the list.");
 
@@ -27,9 +30,11 @@ internal sealed class HiddenParts(HiddenAnswers answers)
         _firstRow = null;
         _rowCount = 0;
         _columns.Clear();
-        foreach (var row in sheet.Rows)
+        HasValues = false;
+        foreach (var row in sheet.Rows.Where(row => !row.IsBlank))
         {
-            if (row.IsHidden && !row.IsBlank)
+            HasValues = true;
+            if (row.IsHidden)
             {
                 _firstRow ??= row;
                 _rowCount++;

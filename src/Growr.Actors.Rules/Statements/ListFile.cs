@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
@@ -29,8 +30,9 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         using var bytes = new WatchedFile(file, hints.Stop);
         var missing = new MissingColumns(form);
         var hidden = new HiddenParts(hints.Hidden);
+        var otherSheets = new List<string>();
         var tables = SheetRows.IsWorkbook(bytes)
-            ? Workbook(bytes, form, hints, missing, hidden)
+            ? Workbook(bytes, form, hints, missing, hidden, otherSheets)
             : Text(bytes, form, hints, missing);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
         var (questions, columns) = (new List<FileQuestion>(), new List<SentColumn>());
@@ -63,7 +65,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         {
             Questions = [.. questions],
             Columns = [.. columns],
-            Notes = [.. hidden.Notes],
+            Notes = [.. hidden.Notes, .. otherSheets.Select(name => LeftOut(name, form))],
         };
     }
 
@@ -72,7 +74,8 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         ListForm form,
         StatementHints hints,
         MissingColumns missing,
-        HiddenParts hidden
+        HiddenParts hidden,
+        List<string> otherSheets
     )
     {
         var numbers = new CellNumbers(hints.Currency, keepsCents: hints.Hidden.Decimals == HiddenAnswer.Include);
@@ -80,8 +83,12 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         {
             if (sheet.IsHidden && In(sheet, sheet.Rows, new MissingColumns(form)) is not null)
                 hidden.LeaveOut(sheet);
-            if (!sheet.IsHidden && In(sheet, hidden.RowsOf(sheet), missing) is var (table, rows))
+            if (sheet.IsHidden)
+                continue;
+            if (In(sheet, hidden.RowsOf(sheet), missing) is var (table, rows))
                 yield return (table, rows.Where(hidden.Counts));
+            else if (hidden.HasValues)
+                otherSheets.Add(sheet.Name);
         }
 
         (ListTable Table, IEnumerable<Row> Rows)? In(Worksheet sheet, IEnumerable<Row> rows, MissingColumns lacking) =>
@@ -113,6 +120,10 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         (ListTable Table, IEnumerable<Row> Rows)? In(char separator, bool isBroken) =>
             ListTable.In(TextRows.Read(text, separator, isBroken), form, 1, hints, separator == ';', missing);
     }
+
+    private static string LeftOut(string sheet, ListForm form) =>
+        $"The sheet {TypedText.Quoted(sheet)} lacks the list's headings, so it is left out. If it belongs to the list, "
+        + $"write them above its columns: {form.Example}.";
 
     private static StatementException Wrong(string message) => new(message, "file");
 }

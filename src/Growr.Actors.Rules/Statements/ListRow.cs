@@ -50,6 +50,9 @@ public sealed class ListRow
     /// <summary>Empty where there is no value, or no such column.</summary>
     public string this[string column] => _table.CellsOf(column, _row).FirstOrDefault() ?? "";
 
+    /// <summary>The 105 that a cell stores if its format shows "M-0105" or "00105"; otherwise empty.</summary>
+    public string BareNumber(string column) => _row.BareNumbers?.GetValueOrDefault(_table.PlaceOf(column)) ?? "";
+
     /// <summary>The values of all columns that have this meaning.</summary>
     public IEnumerable<string> All(string column) => _table.CellsOf(column, _row);
 

@@ -19,6 +19,9 @@ internal sealed record Row(int Line, string[] Cells)
     /// <summary>One for each cell that is read with fewer decimals than it stores.</summary>
     public Rounding[] Roundings { get; init; } = [];
 
+    /// <summary>By place, the whole numbers of cells that show more than these, as "M-0105" does for 105.</summary>
+    public IReadOnlyDictionary<int, string>? BareNumbers { get; init; }
+
     public Row Without(IReadOnlySet<int> columns) =>
         this with { Cells = [.. Cells.Select((cell, place) => columns.Contains(place) ? "" : cell)] };
 

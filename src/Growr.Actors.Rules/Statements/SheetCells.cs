@@ -12,19 +12,28 @@ internal sealed class SheetCells(IExcelDataReader book, CellNumbers numbers)
     {
         var cells = new string[Math.Min(book.FieldCount, sheet.Width)];
         List<Rounding>? roundings = null;
+        Dictionary<int, string>? bareNumbers = null;
         for (var place = 0; place < cells.Length; place++)
         {
             var text = TextAt(place, sheet, out var rounding);
             cells[place] = text.Length > 0 ? text : sheet.Lost.At(line, place);
             if (rounding is not null)
                 (roundings ??= []).Add(rounding with { Place = place });
+            if (WholeNumberAt(place) is { } bare && bare != text)
+                (bareNumbers ??= [])[place] = bare;
         }
         return new Row(line, cells)
         {
             IsHidden = sheet.HiddenLines?.Contains(line) ?? book.RowHeight == 0,
             Roundings = roundings?.ToArray() ?? [],
+            BareNumbers = bareNumbers,
         };
     }
+
+    private string? WholeNumberAt(int place) =>
+        book.GetValue(place) is double number and > 0 && double.IsInteger(number)
+            ? number.ToString("0", CultureInfo.InvariantCulture)
+            : null;
 
     private string TextAt(int place, SheetOutline sheet, out Rounding? rounding)
     {

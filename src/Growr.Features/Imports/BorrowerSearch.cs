@@ -38,7 +38,8 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     {
         var all = mentions.Distinct().ToList();
         var indexed = await index.OfAsync(lender.Id);
-        var numbered = await members.WithNumbersAsync(lender.Id, all.Select(mention => mention.Number));
+        var numbered = await members.WithNumbersAsync(
+            lender.Id, all.SelectMany(mention => new[] { mention.Number, mention.BareNumber }));
         List<PersonEntry> found =
         [
             .. (await people.FindAsync(lender.Id, numbered)).Values,
@@ -65,13 +66,12 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     /// <summary>The same for any person of a row. Empty values are left aside.</summary>
     public (PersonEntry? Borrower, ImportFault? Fault) Find(Cell member, string phone, string name)
     {
-        _byNumber ??= _members.ToLookup(person => MemberImports.Canonical(person.Number ?? ""));
         _byName ??= _members.ToLookup(person => NameKey(person.Name));
         var number = member.Value;
         if (member.DecimalsFault is { } spoilt)
             return (null, spoilt);
         if (MemberImports.Canonical(number) is { Length: > 0 } canonical)
-            return _byNumber[canonical].ToList() is [var one]
+            return WithNumber(canonical, member.BareNumber) is [var one]
                 ? OtherPhone(one, number, phone, name) ?? Checked(one, "member", number, name)
                 : Fault(
                     "member",
@@ -144,6 +144,12 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
         var message = $"{TypedText.Quoted(number)} belongs to {found.Name}, whose phone number is not "
             + $"{TypedText.Quoted(phone)}. Confirm that this member is meant, or correct the row.";
         return (null, new(Codes.NotFound, "phone", phone, message) { Confirmation = confirmation });
+    }
+
+    private List<PersonEntry> WithNumber(string shown, string bare)
+    {
+        _byNumber ??= _members.ToLookup(person => MemberImports.Canonical(person.Number ?? ""));
+        return [.. _byNumber[_byNumber.Contains(shown) || bare is "" ? shown : bare]];
     }
 
     private List<PersonEntry> OwnersOf(string phone)

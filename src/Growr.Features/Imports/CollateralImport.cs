@@ -56,7 +56,10 @@ internal sealed class CollateralImport(
         var typed = row.Item!.Identifier;
         var identifier = ItemList.IsDescription(typed) ? $"{typed}, {memberNumber}" : typed;
         row = row with { Item = row.Item with { Identifier = identifier } };
-        var own = items.Where(one => new[] { typed, identifier }.Contains(one.Identifier ?? "", SecurityList.SameName))
+        string[] names = row.Listed!.BareNumber("identifier") is { Length: > 0 } bare
+            ? [typed, identifier, bare]
+            : [typed, identifier];
+        var own = items.Where(one => names.Contains(one.Identifier ?? "", SecurityList.SameName))
             .Select(one => one.Item).ToList();
         return own.FindLast(item => item.Value == row.Amount) is { } same
             ? Known(row, same)

@@ -50,20 +50,24 @@ internal sealed class GuarantorList(ListedLoans loans, RowRemarks remarks) : Sec
         var number = Given("guarantorNumber");
         var phone = Given("guarantorPhone");
         var name = Given("guarantor");
+        var bare = NumberIn(row).BareNumber;
         return number is not "" || phone is not "" || !name.Any(char.IsDigit)
-            ? [new(number, MemberList.Plain(phone), name)]
-            : [new(name, "", ""), new("", name, "")];
+            ? [new(number, MemberList.Plain(phone), name) { BareNumber = bare }]
+            : [new(name, "", "") { BareNumber = bare }, new("", name, "")];
 
         string Given(string column) => MemberList.Given(row, column) ?? "";
     }
 
     private (PersonEntry? Guarantor, ImportFault? Fault) Find(ListRow row)
     {
-        var cell = Cell.Of(row, MemberList.Given(row, "guarantorNumber") is null ? "guarantor" : "guarantorNumber");
+        var cell = NumberIn(row);
         var found = Array.ConvertAll(
             MentionsIn(row), one => _members.Find(cell with { Value = one.Number }, one.Phone, one.Name));
         return found.FirstOrDefault(one => one.Borrower is not null, found[0]);
     }
+
+    private static Cell NumberIn(ListRow row) =>
+        Cell.Of(row, MemberList.Given(row, "guarantorNumber") is null ? "guarantor" : "guarantorNumber");
 
     // "Member number of the guarantor" is not the borrower's.
     private static ListHeading OfGuarantor(ListHeading one) =>

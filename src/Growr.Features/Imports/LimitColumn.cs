@@ -26,7 +26,7 @@ internal static class LimitColumn
     public static (Money? Limit, ImportFault? Fault) Read(ListRow row) =>
         row[Name] is not { Length: > 0 } cell ? (null, null)
         : row.TryAmount(Name, out var limit) && !limit.IsNegative ? (limit, null)
-        : (null, ImportFault.Invalid(Name, cell,
+        : (null, Cell.Of(row, Name).FractionFault ?? ImportFault.Invalid(Name, cell,
             $"{TypedText.Quoted(cell)} is not an amount of zero or more. Correct it, or leave it out."));
 
     private const string Name = "guaranteeLimit";

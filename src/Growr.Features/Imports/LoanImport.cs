@@ -43,11 +43,14 @@ internal sealed class LoanImport(
         var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
         if (form.IsAskedAbout(list))
             return ImportAnswer.Asking(list);
+        await node.ListsAsync(tenant);
+        var linked = await index.LinkedAsync(tenant);
         var run = new Run(
             caller,
             project.Key,
             new LoanList(offer.LoanTerms, offer.Amount.Currency, on),
             await BorrowerSearch.OfAsync(lender, list.Rows, people, index, members, form.Confirmed),
+            new IndexedLoans(linked, lookup),
             DueDates.Of(null, null, lender.WorkingDays?.KeptFrom(on)),
             node.Verifiers.SignerOf(tenant).Did(),
             today
@@ -58,8 +61,7 @@ internal sealed class LoanImport(
             file.Stop.ThrowIfCancellationRequested();
             rows.Add(Read(run, row));
         }
-        await node.ListsAsync(tenant);
-        (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
+        (await ImportedLoans.OfAsync(linked, people, rows)).Compare(rows);
         await KnownLoans.CompareAsync(node, tenant, rows, file.Stop);
         var guaranteed = await guarantors.ReadAsync(tenant, rows);
         if (form.IsDryRun || form.IsAllOrNothing)
@@ -131,6 +133,8 @@ internal sealed class LoanImport(
         var (loan, fault) = run.Loans.Read(row);
         if (loan is null)
             return Ended(LoanOutcomeOfImport.Refused, fault!);
+        if (IsKnownByBareNumber(run, row))
+            loan = loan with { Number = row.BareNumber("number") };
         var key = KeyOf(run, borrower.Id, loan);
         if (!run.Seen.TryAdd(key, row.Line))
             return Ended(
@@ -166,6 +170,12 @@ internal sealed class LoanImport(
         ReadRow Ended(LoanOutcomeOfImport outcome, ImportFault reason) =>
             new(null, null) { Shown = new LoanImportRow(row.Line, row.Sheet, outcome) { Reason = reason } };
     }
+
+    /// <summary>Whether a cell shows L-0001, which no loan has, and stores 1, which one has.</summary>
+    private static bool IsKnownByBareNumber(Run run, ListRow row) =>
+        row.BareNumber("number") is { Length: > 0 } bare
+        && run.Here.Numbered([bare]) is not []
+        && run.Here.Numbered([row["number"]]) is [];
 
     /// <summary>The loan as it would be stored; null if it cannot be imported.</summary>
     private Loan? Preview(LoanCommands.Import import)
@@ -393,6 +403,7 @@ internal sealed class LoanImport(
         ProjectKey Project,
         LoanList Loans,
         BorrowerSearch Borrowers,
+        IndexedLoans Here,
         DueDates? DueDates,
         string Did,
         DateOnly Today

@@ -311,7 +311,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                 && !(read.IsNegative && column is ("interestPaid" or "penaltiesPaid")))
                 return read;
             faults.Add(
-                ImportFault.Invalid(
+                Cell.Of(row, column).FractionFault ?? ImportFault.Invalid(
                     column,
                     row[column],
                     $"{TypedText.Quoted(row[column])} is not an amount "

@@ -16,7 +16,7 @@ internal sealed class LoanNumbers(Func<string[], List<NamedLoan>> asWritten)
         var (member, nobody) = borrowers.Find(row);
         if (MemberList.Given(row, "loan") is not { } number || (nobody is not null && row.HasAny("member", "phone")))
             return (member, null, nobody);
-        if (LoansOf(number) is not [{ Borrower: var owner } loan])
+        if (LoansOf(number, row.BareNumber("loan")) is not [{ Borrower: var owner } loan])
             return Fault($"No single loan has the number {TypedText.Quoted(number)}. Correct it, or give only the "
                 + $"member number.");
         if (member is null)
@@ -31,9 +31,11 @@ internal sealed class LoanNumbers(Func<string[], List<NamedLoan>> asWritten)
             (null, null, new(Codes.NotFound, "loan", number, message));
     }
 
-    private List<NamedLoan> LoansOf(string number)
+    private List<NamedLoan> LoansOf(string number, string bare)
     {
         var exact = asWritten([number]);
+        if (exact is [] && bare is not "")
+            return LoansOf(bare, "");
         // A spreadsheet turns 0012 into 12.
         return exact is [] && number.All(char.IsAsciiDigit)
             ? asWritten([.. Enumerable.Range(1, ZerosMax).Select(zeros => new string('0', zeros) + number)])

@@ -179,6 +179,8 @@ internal sealed class MemberImport(
             var (member, fault) = members.Read(row);
             if (member is null)
                 return Ended(MemberOutcome.Refused, fault!);
+            if (IsKnownByBareNumber(row, roll))
+                member = member with { Membership = member.Membership with { Number = row.BareNumber("number") } };
             var number = member.Membership.Number is { } given ? MemberImports.Canonical(given) : "";
             var isAnother = people.Add((member.Phone?.Value, MemberImports.NameKey(member.Name), number));
             var known = roll.ByNumber[number].ToList() is [var only] ? only : null;
@@ -231,6 +233,14 @@ internal sealed class MemberImport(
             };
         }
     }
+
+    /// <summary>Whether a cell shows M-0105, which nobody has, and stores 105, which somebody has or had.</summary>
+    private static bool IsKnownByBareNumber(ListRow row, Roll roll) =>
+        row.BareNumber("number") is { Length: > 0 } bare
+        && MemberImports.Canonical(row["number"]) is var shown
+        && shown != bare
+        && !roll.ByNumber.Contains(shown)
+        && (roll.ByNumber.Contains(bare) || roll.Erased.HasNumber(bare));
 
     private static void FindNamesakes(ILookup<string, PersonEntry> here, List<ReadRow> rows)
     {

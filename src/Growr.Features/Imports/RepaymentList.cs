@@ -59,7 +59,8 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
         if (MemberList.IsGiven(cell.Value) && !TryAmount(row, out amount))
             return read with
             {
-                Reason = cell.Fault($"{cell.QuotedValue} is not an amount in {currency}. Write it like "
+                Reason = cell.FractionFault ?? cell.Fault(
+                    $"{cell.QuotedValue} is not an amount in {currency}. Write it like "
                     + $"{TypedAmount.Example(currency)}."),
             };
         if (borrower is null && (row.IsSum || (!isNamed && _sum.IsSum(amount))))

@@ -103,7 +103,8 @@ internal abstract partial class SecurityList(ListedLoans loans, RowRemarks remar
         var text = cell.Value.Any(char.IsLetter) ? cell.Value : $"{row["currency"]} {cell.Value}".Trim();
         if (!row.TryAmount("amount", text, out var amount) || amount.Currency != currency || !amount.IsPositive
             || amount.MinorUnits > MinorUnitsMax)
-            return read.Refused(cell.Fault($"{cell.QuotedValue} is not an amount above zero in {currency}. Write it "
+            return read.Refused(cell.FractionFault ?? cell.Fault(
+                $"{cell.QuotedValue} is not an amount above zero in {currency}. Write it "
                 + $"like {TypedAmount.Example(currency)}."));
         return ReadOwn(row, read with { Amount = amount }, loan);
 

@@ -61,13 +61,13 @@ public sealed class HiddenPartTests
     }
 
     [Fact]
-    public void Nothing_is_said_of_empty_rows_or_of_sheets_without_the_list()
+    public void A_visible_sheet_without_the_headings_is_named_unless_it_is_empty()
     {
         var other = Line("Prices", "5", "hidden=\"1\"");
         var rows = $"{Shown}<row hidden=\"1\"/>{Line("Chebet", "500", "hidden=\"false\" customHeight=\"1\"")}";
-        var list = Read(StatementFileTests.Workbook(other, other, rows).Hiding("hidden"));
+        var list = Read(StatementFileTests.Workbook(other, other, "<row/>", rows).Hiding("hidden"));
         Assert.Equal("1000 800 500", Amounts(list));
-        Assert.Empty(list.Notes);
+        Assert.StartsWith("The sheet \"S1\" lacks the list's", Assert.Single(list.Notes), StringComparison.Ordinal);
     }
 
     [Theory]

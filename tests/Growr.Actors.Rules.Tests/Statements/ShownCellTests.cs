@@ -84,6 +84,13 @@ public sealed class ShownCellTests
     public void A_number_keeps_its_zeros_and_its_words(string stored, string format, string read) =>
         Assert.Equal(read, Cell(stored, format));
 
+    [Theory]
+    [InlineData("00000", "105")]
+    [InlineData("\"M-\"0000", "105")]
+    [InlineData("General", "")]
+    public void A_number_that_shows_more_than_it_stores_is_also_known_bare(string format, string bare) =>
+        Assert.Equal(bare, RowOf(Book("105").WithFormat(format)).BareNumber("value"));
+
     [Fact]
     public void A_number_that_its_format_hides_is_the_problem_of_its_row() =>
         Assert.Contains("#HIDDEN!", RowOf(Book("500").WithFormat(";;;")).Problem, StringComparison.Ordinal);
