@@ -53,6 +53,9 @@ public sealed class ListRow
     /// <summary>The 105 that a cell stores if its format shows "M-0105" or "00105"; otherwise empty.</summary>
     public string BareNumber(string column) => _row.BareNumbers?.GetValueOrDefault(_table.PlaceOf(column)) ?? "";
 
+    /// <summary>Whether a cell is read with fewer decimals than it stores.</summary>
+    public bool IsRounded(string column) => _row.Roundings.Any(rounding => rounding.Place == _table.PlaceOf(column));
+
     /// <summary>The values of all columns that have this meaning.</summary>
     public IEnumerable<string> All(string column) => _table.CellsOf(column, _row);
 

@@ -79,37 +79,44 @@ public static class StatementFile
     private static Statement Workbook(WatchedFile file, StatementHints hints)
     {
         var (parts, titles) = (new List<Statement>(), new List<(int, Row)>());
-        var hidden = new List<SkippedLine>();
+        var leftOut = new List<SkippedLine>();
         // The bank has booked all rows and all cents, whatever a filter or a format shows of them.
         foreach (var sheet in SheetRows.Read(file, new CellNumbers(hints.Currency, keepsCents: true)))
         {
             if (sheet.IsHidden)
             {
                 if (Table.In(sheet.Rows, sheet.Number, hints) is { } unseen)
-                    hidden.Add(SkippedLine.Of(unseen.Columns.Line, sheet.Name,
+                    leftOut.Add(SkippedLine.Of(unseen.Columns.Line, sheet.Name,
                         "is a hidden sheet, so it is left out. Unhide it if it belongs to the statement."));
                 continue;
             }
+            Row? first = null;
             var seen = sheet.Rows.Select(row =>
             {
+                if (!row.IsBlank)
+                    first ??= row;
                 if (parts.Count == 0 && titles.Count < TitlesMax)
                     titles.Add((sheet.Number, row));
                 return row;
             });
             if (Table.In(seen, sheet.Number, hints) is { } table)
                 parts.Add(Checked(table, hints, isCommaDecimal: false));
+            // A sheet before the first table is a cover, and one after it may continue it.
+            else if (parts.Count > 0 && first is not null)
+                leftOut.Add(SkippedLine.Of(first.Line, sheet.Name,
+                    "is a sheet without headings, so it is left out. Add them if it belongs to the statement."));
             if (parts.Sum(part => part.Entries.Length + part.Skipped.Length) > hints.EntriesMax)
                 throw StatementException.TooMany(hints);
         }
         if (parts.Count == 0)
-            throw hidden is [var only, ..] ? new StatementException(only.Reason) : Unknown(titles, hints);
+            throw leftOut is [var only, ..] ? new StatementException(only.Reason) : Unknown(titles, hints);
         var entries = parts
             .SelectMany(part => part.Entries)
             .Select((entry, place) => entry with { Number = place + 1 })
             .ToImmutableArray();
         return new Statement(
             entries,
-            [.. parts.SelectMany(part => part.Skipped), .. hidden],
+            [.. parts.SelectMany(part => part.Skipped), .. leftOut],
             [.. parts.SelectMany(part => part.Periods)]
         )
         {

@@ -10,6 +10,7 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
     // A subtotal covers the rows since a sheet, a group, a note or another sum. These are the sums above those places.
     private readonly HashSet<long> _sectionStarts = [0];
     private long _sum;
+    private int _roundedCount;
     private int _sheet;
     private string _group = "";
 
@@ -20,9 +21,16 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
         _sheet = row.Sheet;
         _group = row[groupedBy];
         _sum += AmountOf(row)?.MinorUnits ?? 0;
+        if (row.IsRounded(column))
+            _roundedCount++;
     }
 
-    public bool IsSum(Money amount) => _sectionStarts.Contains(_sum - amount.MinorUnits);
+    /// <summary>A sheet adds what its cells store, so its total can be off by a unit for each rounded row.</summary>
+    public bool MayBeSum(Money amount)
+    {
+        var leeway = _roundedCount * (long)Math.Pow(10, amount.Currency.Digits);
+        return _sectionStarts.Any(start => Math.Abs(_sum - start - amount.MinorUnits) <= leeway);
+    }
 
     /// <summary>Ends a section with a note or a sum.</summary>
     /// <returns>Null unless that row has an amount that the rows above it do not add up to.</returns>
@@ -32,6 +40,8 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
         _sectionStarts.Add(_sum);
         return fault;
     }
+
+    private bool IsSum(Money amount) => _sectionStarts.Contains(_sum - amount.MinorUnits);
 
     private ImportFault Mismatch(Cell cell, Money stated)
     {

@@ -63,7 +63,7 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
                     $"{cell.QuotedValue} is not an amount in {currency}. Write it like "
                     + $"{TypedAmount.Example(currency)}."),
             };
-        if (borrower is null && (row.IsSum || (!isNamed && _sum.IsSum(amount))))
+        if (borrower is null && (row.IsSum || (!isNamed && _sum.MayBeSum(amount))))
             return EndOfSection("This line was taken for a sum.");
         if (amount.IsZero)
             return Ignored("This line has no amount, so nothing is posted for it.");

@@ -133,6 +133,15 @@ public sealed class HiddenPartTests
         Assert.Contains("\"S0\" is a hidden sheet", Assert.Single(statement.Skipped).Reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_statement_names_a_further_sheet_without_headings()
+    {
+        var entry = $"<row>{Texts("2026-01-15", "A-1", "50")}</row>";
+        using var book = StatementFileTests.Workbook(
+            $"<row>{Texts("Date", "Reference", "Amount")}</row>{entry}", entry);
+        Assert.Equal("S1", Assert.Single(StatementFile.Read(book, Hints).Skipped).Value);
+    }
+
     private static string Line(string name, string amount, string attributes = "") =>
         $"<row {attributes}>{Texts(name)}<c><v>{amount}</v></c></row>";
 
