@@ -16,6 +16,13 @@ internal static class LoanTrial
             throw new RefusedError(fault);
     }
 
+    /// <exception cref="RefusedError">LIMIT_EXCEEDED: the cost cap would cut what the borrower is to sign.</exception>
+    public static async Task RequireSignableAsync(Call call, LoanKey loan)
+    {
+        if (CostCap.SigningFault(Stored(call, call.IdOf(loan)), await call.TodayAsync()) is { } fault)
+            throw new RefusedError(fault);
+    }
+
     private static Loan Stored(Call call, EntityId id) => call.Node.Journal.ReadOf([id], long.MaxValue)
         .Aggregate(Loan.Empty(id), (state, stored) => state.Apply((ILoanEvent)stored.Event));
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -33,6 +34,13 @@ internal static class PlannedLoan
         if (!isRepeat && dates?.Fault(planned.Terms, planned.DurationPeriods, today) is { } fault) throw new RefusedError(fault);
         return planned with { DueDates = dates };
     }
+
+    /// <summary>The loan at its own rate and at that of each pricing tier, the dearest first.</summary>
+    public static IEnumerable<LoanContract> AtEachPrice(ProjectOffer offer, LoanContract loan) =>
+        KeptCriteria.Of(offer.EligibilityCriteria).Criteria.Pricing
+            .Select(tier => tier.InterestRate).OfType<string>()
+            .Select(rate => loan with { Terms = loan.Terms.PricedAt(RateE4.Parse(rate)) })
+            .Prepend(loan).OrderByDescending(priced => priced.Terms.InterestRate);
 
     /// <summary>What was wished for, as rules see it.</summary>
     public static LoanFacts FactsOf(LoanContract planned, Money amount, int duration, DateOnly today) => new(amount, duration, LoanQuote.Largest(RepaymentSchedule.Of(planned, today)));

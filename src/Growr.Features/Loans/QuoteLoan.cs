@@ -5,7 +5,8 @@ namespace Growr.Features.Loans;
 
 /// <summary>
 /// What a loan would cost. An amount or duration outside the project's limits is moved to the nearest one that is
-/// allowed. LIMIT_EXCEEDED if its interest is above `totalCostCap`.
+/// allowed. If its interest is above `totalCostCap`, it is priced at the dearest pricing tier that fits. LIMIT_EXCEEDED
+/// if none does.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Amount">The amount, more than zero.</param>
@@ -24,8 +25,10 @@ internal sealed record QuoteLoan(
         var (project, today) = (await call.OpenProjectAsync(ProjectKey), await call.TodayAsync());
         var planned = PlannedLoan.Nearest(project.Offer, Amount, Duration);
         var dated = PlannedLoan.Dated(planned, call.Organization, FirstDueOn, DueDay, today);
-        return CostCap.FaultOf(dated, today) is { } fault
+        var priced = PlannedLoan.AtEachPrice(project.Offer, dated)
+            .FirstOrDefault(loan => CostCap.Allows(loan, today), dated);
+        return CostCap.FaultOf(priced, today) is { } fault
             ? throw new RefusedError(fault)
-            : RateCap.Quote(call.Organization, ProjectKey, project.Offer, dated, today);
+            : RateCap.Quote(call.Organization, ProjectKey, project.Offer, priced, today);
     }
 }

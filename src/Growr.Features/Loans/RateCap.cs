@@ -1,4 +1,3 @@
-using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -13,9 +12,8 @@ internal static class RateCap
     public static LoanQuote Quote(
         Organization lender, ProjectKey project, ProjectOffer offer, LoanContract loan, DateOnly on)
     {
-        var isAbove = lender.YearlyRateMax is { } max && KeptCriteria.Of(offer.EligibilityCriteria).Criteria.Pricing
-            .Select(tier => tier.InterestRate).OfType<string>().Select(rate => loan.Terms.PricedAt(RateE4.Parse(rate)))
-            .Prepend(loan.Terms).All(terms => YearlyRateOf(loan with { Terms = terms }, on) > max);
+        var isAbove = lender.YearlyRateMax is { } max
+            && PlannedLoan.AtEachPrice(offer, loan).All(priced => YearlyRateOf(priced, on) > max);
         return LoanQuote.Of(project, loan, on) with { IsAboveCap = isAbove };
     }
 

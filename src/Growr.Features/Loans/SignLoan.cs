@@ -23,6 +23,7 @@ internal sealed record SignLoan(LoanKey Key, string ContractHash, string? Pin = 
         var agreement = await call.AgreementAsync(loan);
         if (loan.Signature is null && ContractHash != agreement.Hash)
             throw BorrowerSigning.NotCurrent;
+        await LoanTrial.RequireSignableAsync(call, Key);
         var kept = loan.Signature is { } before ? call.Node.Documents.Find(call.Tenant, before.ContractHash) : null;
         var method = await BorrowerSigning.ProveAsync(call, kept?.Content ?? agreement.Content, Pin, Signature);
         if (loan.Status == LoanStatus.Approved && ContractHash == agreement.Hash)

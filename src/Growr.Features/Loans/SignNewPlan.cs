@@ -27,6 +27,7 @@ internal sealed record SignNewPlan(LoanKey Key, string ContractHash, string? Pin
         {
             if (ContractHash != paper.Hash)
                 throw BorrowerSigning.NotCurrent;
+            await LoanTrial.RequireSignableAsync(call, Key);
             await BorrowerSigning.ProveAsync(call, paper.Content, Pin, Signature);
             await BorrowerSigning.KeepAsync(call, loan, paper, Signature);
         }

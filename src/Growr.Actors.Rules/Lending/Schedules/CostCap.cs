@@ -36,4 +36,18 @@ public static class CostCap
             Field = "duration",
         }
         : null;
+
+    /// <summary>Why the agreement or the new plan that waits cannot be signed today; null if the cap does not cut it.
+    /// </summary>
+    public static Refusal? SigningFault(Loan loan, DateOnly today)
+    {
+        var cutsLoan = loan is { Status: LoanStatus.Approved, Signature: null, ApprovedOn: { } approvedOn }
+            && !Allows(loan.Contract!, approvedOn);
+        var cutsPlan = loan is { Offer.Plan: var plan, Account: { } account } && today >= account.AsOf
+            && Replanning.CostFault(account, plan, today) is not null;
+        return cutsLoan || cutsPlan
+            ? new(Codes.LimitExceeded, "This agreement has more interest than the loan's limit allows, so it cannot "
+                + "be signed. Ask the lender for a new offer.")
+            : null;
+    }
 }

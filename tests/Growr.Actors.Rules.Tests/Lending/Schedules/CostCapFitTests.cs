@@ -136,6 +136,29 @@ public sealed class CostCapFitTests
     }
 
     [Fact]
+    public void An_approved_loan_cannot_be_signed_with_a_cut_schedule()
+    {
+        var signed = _stories.Lent(Flat, "300000", 84, PaidOutOn) with { Status = LoanStatus.Approved, Account = null };
+        var unsigned = signed with { Signature = null };
+        var fitting = unsigned with { Contract = new(Flat, Kesh("300000"), 60) };
+
+        Assert.Equal(Codes.LimitExceeded, CostCap.SigningFault(unsigned, PaidOutOn)?.Code);
+        Assert.Null(CostCap.SigningFault(signed, PaidOutOn));
+        Assert.Null(CostCap.SigningFault(fitting, PaidOutOn));
+    }
+
+    [Theory]
+    [InlineData(60, null)]
+    [InlineData(84, Codes.LimitExceeded)]
+    public void Nor_can_an_offered_plan(int months, string? code)
+    {
+        var offer = new OfferedPlan(new(0, Admin, "drought", Flat, months), PaidOutOn);
+        var loan = _stories.Lent(Flat, "60000", 12, PaidOutOn) with { Offer = offer };
+
+        Assert.Equal(code, CostCap.SigningFault(loan, PaidOutOn)?.Code);
+    }
+
+    [Fact]
     public void A_loan_that_was_signed_with_a_cut_schedule_keeps_its_figures() => Assert.Equal(
         Kesh("600000"), _stories.Lent(Flat, "300000", 84, PaidOutOn).Account!.Outstanding);
 }

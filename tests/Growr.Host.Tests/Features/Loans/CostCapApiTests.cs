@@ -56,6 +56,26 @@ public sealed class CostCapApiTests(LendingHouse house)
                 new() { LoanTerms = terms })));
     }
 
+    [Fact]
+    public async Task An_earlier_project_quotes_a_long_loan_at_the_dearest_tier_that_fits()
+    {
+        const string tiers = """
+            {"version":1,"credentials":[{"id":"mem","categories":["community-membership"]}],"rule":{"==":[1,1]},
+             "pricing":[{"when":{"==":[1,2]},"set":{"interestRate":"6"}},
+                        {"when":{"==":[1,1]},"set":{"interestRate":"9"}}]}
+            """;
+        var lender = await FoundAsync(house.Gate, number: NextNumber(), hasProject: false);
+        var project = await lender.ProjectAsync("Tiers", _ => Fitting, tiers);
+        Assert.IsType<Replies.Done>(await house.Gate.Node.Projects.Send(new ProjectCommands.ChangeTerms(
+            ProjectGateway.IdOf(lender.Tenant, project), new(Ids.NewRandom()), ActorId.System,
+            new() { LoanTerms = TooLow })));
+        var member = await lender.BorrowerAsync();
+
+        var quote = await lender.AskAsync(new QuoteLoan(project, Kes("12000"), 12), member.Caller);
+
+        Assert.Equal(Kes("13080"), quote.Total);
+    }
+
     private static async Task RefusedAsync(string code, Task call, string? field = null)
     {
         var refusal = (await Assert.ThrowsAsync<RefusedError>(() => call)).Refusal;
