@@ -65,8 +65,9 @@ internal sealed record ConnectRail(
     private Dictionary<string, string> Checked(IReadOnlyList<ProviderSetting> known)
     {
         var given = new Dictionary<string, string>();
+        var sent = Settings.Where(one => one.Name != AlwaysOn);
         // Pasted values bring spaces and line ends, which headers cannot have.
-        foreach (var (name, value) in Settings.Select(one => (one.Name, TypedText.Visible(one.Value).Trim())))
+        foreach (var (name, value) in sent.Select(one => (one.Name, TypedText.Visible(one.Value).Trim())))
             if (known.FirstOrDefault(one => one.Name == name) is not { } setting || given.ContainsKey(name))
                 throw RefusedError.Invalid(
                     "settings", $"{TypedText.Quoted(name)} is not a setting, or is given twice.");
@@ -88,4 +89,7 @@ internal sealed record ConnectRail(
             "callers", $"{TypedText.Quoted(text)} is not an IP address or a network, such as 203.0.113.0/24.");
 
     private const int ValueLengthMax = 2_000;
+
+    // Until 2.1.0, M-Pesa's balance was read only with this setting.
+    private const string AlwaysOn = "readBalance";
 }

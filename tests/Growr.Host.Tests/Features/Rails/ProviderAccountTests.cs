@@ -25,7 +25,8 @@ public sealed class ProviderAccountTests
         var first = await lender.AdminAsync(by: lender.Operator);
         await lender.ChooseAsync(ApprovalPolicy.Strict);
         var newKeys = Connect(house, "securityCredential", "renewed");
-        Assert.Null((await lender.DoAsync(newKeys, first)).Proposal);
+        var withOldSetting = newKeys with { Settings = [.. newKeys.Settings, new("readBalance", "on")] };
+        Assert.Null((await lender.DoAsync(withOldSetting, first)).Proposal);
         var move = newKeys with { Url = $"{house.Sim.Url}other" };
         var moved = await house.Gate.DoAsync(first, "move", move);
         var paybill = await lender.DoAsync(Connect(house, "shortCode", "600555"), first);
