@@ -15,6 +15,9 @@ public static partial class SameMoney
     /// <summary>Whether a reference is only a hash, with or without 0x and the number of an output.</summary>
     public static bool IsTransaction(string reference) => OnlyHash().IsMatch(TypedText.Visible(reference).Trim());
 
+    /// <summary>Whether a reference is long enough to be a hash, however it is spaced. No bank's is.</summary>
+    public static bool MayBeTransaction(string? reference) => Reference.Canonical(reference ?? "").Length >= 64;
+
     /// <summary>A proof, and each such reference that names it.</summary>
     public static IEnumerable<string> FormsOf(string proof) => Hash().Match(proof) is { Success: true } found
         ? new[] { proof, $"{found}", $"0x{found}", $"{found.Groups[1]}", $"0x{found.Groups[1]}" }.Distinct()

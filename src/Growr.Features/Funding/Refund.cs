@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
 
@@ -8,9 +9,9 @@ namespace Growr.Features.Funding;
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
 /// another order there is `proposeRefund`. An investor's refund needs its `intentId` and a `proof`, and
-/// `confirmFunding` if it is dated over 35 days back. Money without a countersigned contract, such as the
-/// organization's own, always needs `confirmFunding`. Own money is refused while the organization has a `costDebt` in
-/// any project.
+/// `confirmFunding` if it is dated over 35 days back or its proof is a transaction's hash. Money without a
+/// countersigned contract, such as the organization's own, always needs `confirmFunding`. Own money is refused while
+/// the organization has a `costDebt` in any project.
 /// </summary>
 [Needs(Act.HandleFunding), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
@@ -51,6 +52,9 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
                 : null;
         if (lack is not null && account.Find(row.Key) is null)
             throw lack;
+        // It would explain a transfer out of a wallet, whatever that has paid, and to whom.
+        if (SameMoney.MayBeTransaction(Funding.Proof))
+            return true;
         // One admin can invent an investor, but cannot countersign for an account that she has entered.
         return intent?.Contract?.Originator is null || await call.IsFarBackAsync(Funding.ValueDate);
     }

@@ -13,7 +13,7 @@ namespace Growr.Features.Payments;
 /// <param name="Proof">Reference of the transfer.</param>
 /// <param name="TransferTotal">The new total, at least the sum of the parts and of what is held.</param>
 /// <param name="ValueDate">The day of the transfer, if several have this reference; by default the latest.</param>
-/// <param name="Reason">The reason in words, up to 500 characters. It is kept for good, so name no borrower.</param>
+/// <param name="Reason">The reason, which the first admin must give. It is kept for good, so name no borrower.</param>
 [Needs(Act.MoveLoans), OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record CorrectTransferTotal(
     PaymentRail Rail, string Proof, Money TransferTotal, DateOnly? ValueDate = null, string? Reason = null)

@@ -20,6 +20,8 @@ internal sealed class TransferTotalProposal() : ProposalKind<TotalChange>(Approv
     public override TotalChange? Combine(TotalChange proposed, TotalChange sent) =>
         proposed == sent with { Reason = proposed.Reason } ? proposed : null;
 
+    public override bool LacksReason(TotalChange change) => change.Reason is null;
+
     public override AuditNote NoteOf(TotalChange change) =>
         AuditNote.OfTotal(change.Proof, change.Before, change.After);
 

@@ -9,7 +9,7 @@ namespace Growr.Features.Rails;
 /// To post it to its loan instead, first call `addDisbursement` with a `valueDate`, and confirm that with its `proof`.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
-/// <param name="Reason">For mobile money: the reason in words, which `proposals` shows.</param>
+/// <param name="Reason">For mobile money: the reason in words. Whoever proposes this must give one.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record DismissPayout(PaymentKey Key, string? Reason = null) : ApprovingCommand<SentMoney>
 {

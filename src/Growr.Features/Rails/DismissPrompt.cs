@@ -8,7 +8,7 @@ namespace Growr.Features.Rails;
 /// that is still to come.
 /// </summary>
 /// <param name="Code">Its code.</param>
-/// <param name="Reason">The reason in words, which `proposals` shows.</param>
+/// <param name="Reason">The reason in words. Whoever proposes this must give one.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.KeptAnswer, UsesId = true)]
 internal sealed record DismissPrompt([property: Id] string Code, string? Reason = null) : ApprovingCommand<bool>
 {

@@ -27,6 +27,8 @@ internal sealed class PayoutDismissalProposal() : ProposalKind<PayoutDismissal>(
 
     public override PayoutDismissal Combine(PayoutDismissal proposed, PayoutDismissal sent) => proposed;
 
+    public override bool LacksReason(PayoutDismissal change) => change.Reason is null;
+
     public override AuditNote NoteOf(PayoutDismissal change) => new(change.Key.Value);
 
     public override async Task<bool> NeedsApprovalAsync(Call call, PayoutDismissal change)

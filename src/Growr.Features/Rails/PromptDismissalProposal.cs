@@ -24,6 +24,8 @@ internal sealed class PromptDismissalProposal() : ProposalKind<PromptDismissal>(
 
     public override PromptDismissal Combine(PromptDismissal proposed, PromptDismissal sent) => proposed;
 
+    public override bool LacksReason(PromptDismissal change) => change.Reason is null;
+
     public override AuditNote NoteOf(PromptDismissal change) => new(change.Code);
 
     public override async Task CheckAsync(Call call, PromptDismissal change)

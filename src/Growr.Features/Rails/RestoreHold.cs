@@ -24,7 +24,7 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
     /// <param name="wishes">What the caller says of it.</param>
     /// <param name="notForLoans">Lines that do not belong in the books, as the refusal names them.</param>
     /// <param name="isComplete">See <see cref="ResumePayouts.IsComplete"/>.</param>
-    /// <returns>False while lines that are not for loans wait for a second admin.</returns>
+    /// <returns>False while this waits for a second admin.</returns>
     /// <exception cref="RefusedError">VALIDATION, or ILLEGAL_STATE with the lines that the books lack.</exception>
     public static async Task<bool> EndAsync(
         Call call, string provider, Func<StatementHints, Task<Statement>> read, StatementWishes wishes,

@@ -9,7 +9,7 @@ namespace Growr.Features.Rails;
 /// <summary>
 /// Lets money leave through a provider again after a restore. ILLEGAL_STATE names the payments that have left since the
 /// backup and are not in the books: enter each with `addDisbursement` or `addReturn`, and confirm it with its
-/// reference. False while `notForLoans` waits for a second admin, who sends the same or uses `confirmProposal`.
+/// reference. False while it waits for a second admin, who sends the same or uses `confirmProposal`.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `restoreHolds` lists it.</param>
 /// <param name="Statement">Statement of the account that pays out, from `since` in `restoreHolds` until today; at most

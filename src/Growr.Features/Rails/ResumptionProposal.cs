@@ -7,8 +7,8 @@ using Growr.Features.Core.Wording;
 namespace Growr.Features.Rails;
 
 /// <summary>
-/// Ends a <see cref="RestoreHold"/>. Money that has left and is called not for loans needs approval, as it does in a
-/// wallet.
+/// Ends a <see cref="RestoreHold"/>. It always needs approval, because whoever sends the statement can take lines out
+/// of it.
 /// </summary>
 internal sealed class ResumptionProposal() : ProposalKind<Resumption>(ApprovalRule.DismissingSpend)
 {
@@ -19,13 +19,13 @@ internal sealed class ResumptionProposal() : ProposalKind<Resumption>(ApprovalRu
     public override Task<ProposalText> DescribeAsync(Call call, Words T, Resumption change) =>
         Task.FromResult(new ProposalText(
             T["Payouts by {0} are to be resumed", change.Hold.Title],
-            T["The accounts lack these payments of {0} in all: {1}. Confirm this only if none was for a loan.",
-                change.Total, string.Join(", ", change.NotForLoans)]));
+            change.NotForLoans.IsEmpty
+                ? T["Confirm this only if the accounts have every payout on the provider's statement since {0}.",
+                    change.Hold.Since]
+                : T["The accounts lack these payments of {0} in all: {1}. Confirm this only if none was for a loan.",
+                    change.Total, string.Join(", ", change.NotForLoans)]));
 
     public override AuditNote NoteOf(Resumption change) => new(change.Hold.Provider);
-
-    public override Task<bool> NeedsApprovalAsync(Call call, Resumption change) =>
-        Task.FromResult(!change.NotForLoans.IsEmpty);
 
     public override async Task CheckAsync(Call call, Resumption change)
     {

@@ -12,7 +12,7 @@ namespace Growr.Features.Rails;
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Proof">The provider's ID of the transfer, if the money has moved; leave it out if none has.</param>
 /// <param name="ValueDate">The day the money moved; by default the day of the order.</param>
-/// <param name="Reason">For mobile money: the reason in words, which `proposals` shows.</param>
+/// <param name="Reason">For mobile money: the reason in words. Whoever proposes this must give one.</param>
 [Needs(Act.MoveLoans), Essential, OnRepeat(Repeat.RunAgain)]
 internal sealed record SettlePayout(
     PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null, string? Reason = null)

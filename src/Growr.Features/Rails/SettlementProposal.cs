@@ -42,6 +42,8 @@ internal sealed class SettlementProposal() : ProposalKind<PayoutVerdict>(Approva
             ? proposed
             : null;
 
+    public override bool LacksReason(PayoutVerdict change) => change.Reason is null;
+
     public override AuditNote NoteOf(PayoutVerdict change) => new(change.Key.Value);
 
     public override Task<bool> NeedsApprovalAsync(Call call, PayoutVerdict change) =>

@@ -59,6 +59,9 @@ internal abstract class ProposalKind<TChange>(ApprovalRule rule) : IProposalKind
 
     public virtual LoanKey? LoanOf(TChange change) => null;
 
+    /// <summary>True if the change must be proposed with a reason, and has none.</summary>
+    public virtual bool LacksReason(TChange change) => false;
+
     /// <summary>What the audit log notes of each admin's command; null for only what its arguments show.</summary>
     public virtual AuditNote? NoteOf(TChange change) => null;
 

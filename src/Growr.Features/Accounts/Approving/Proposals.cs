@@ -62,6 +62,8 @@ internal sealed class Proposals(
             if (readId is not null && counting?.Id != readId)
                 throw kind.NotOpen;
             var common = counting is null || counting.By == call.User ? null : kind.Combine(counting.Change, change);
+            if (kind.LacksReason(common ?? change))
+                throw RefusedError.Invalid("reason", "Give a reason, so that others can judge this change.");
             var first = common is null ? null : counting!.Act();
             var approved = await approvals.AgreeAsync(call, kind.Rule, first, kind.LoanOf(change));
             if (approved != Approved.NotYet)

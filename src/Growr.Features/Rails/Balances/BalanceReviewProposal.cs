@@ -21,6 +21,8 @@ internal sealed class BalanceReviewProposal() : ProposalKind<BalanceReview>(Appr
     public override BalanceReview? Combine(BalanceReview proposed, BalanceReview sent) =>
         proposed.Revision == sent.Revision ? proposed : null;
 
+    public override bool LacksReason(BalanceReview change) => change.Reason is null;
+
     public override AuditNote NoteOf(BalanceReview change) => new(change.Provider);
 
     public override Task<bool> NeedsApprovalAsync(Call call, BalanceReview change) =>

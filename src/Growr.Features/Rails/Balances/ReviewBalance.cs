@@ -11,7 +11,7 @@ namespace Growr.Features.Rails.Balances;
 /// <param name="Provider">Name of the rail, such as LIGHTNING.</param>
 /// <param name="Token">Such as BTC.</param>
 /// <param name="Revision">As you have read it. CONFLICT if another difference has been found since.</param>
-/// <param name="Reason">What explains the difference, in words. `proposals` shows it.</param>
+/// <param name="Reason">What explains the difference, in words. Whoever proposes this must give it.</param>
 [Needs(Act.ManageOrganization), Essential, OnRepeat(Repeat.OwnAnswer, UsesId = true)]
 internal sealed record ReviewBalance(string Provider, string Token, int Revision, string? Reason = null)
     : ApprovingCommand<WalletBalance>

@@ -18,6 +18,7 @@ using Growr.Host.Tests.Backup.Scheduled;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Network.Watching;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
@@ -185,7 +186,7 @@ public sealed class TwoMovesTests(SeaweedServer bucket, PostgresServer server)
         foreach (var task in (await lender.AskAsync(new GetRestoreChecklist()))!.Open)
             await lender.DoAsync(new FinishRestoreTask(task));
         // The statement is empty even after the payout, as a careless admin's could be.
-        await lender.DoAsync(new ResumePayouts("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true));
+        await lender.BothAsync(new ResumePayouts("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true));
         await Wait.UntilAsync(async () =>
         {
             // The pauses between questions to the provider grow with real time.

@@ -7,6 +7,7 @@ using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -46,8 +47,8 @@ public sealed class CarriedPayoutTests : IDisposable
         await house.MoveAsync(_second.Path);
         await house.ConnectAsync();
         await house.Lender.DoAsync(new FinishRestoreTask(RestoreTask.Host));
-        // An admin wrongly says that nothing was paid.
-        await house.Lender.DoAsync(new ResumePayouts(provider, "Date,Amount,Reference,Balance\n", IsComplete: true));
+        // Two admins wrongly say that nothing was paid.
+        await house.Lender.BothAsync(new ResumePayouts(provider, "Date,Amount,Reference,Balance\n", IsComplete: true));
         Assert.Equal(PayoutStatus.Failed, (await house.PayOutAsync(loan, seconds: 10)).Status);
         Assert.Equal(receipt, (await house.PayOutAsync(loan, seconds: 10)).Proof);
         Assert.Equal(LoanStatus.Disbursed, (await house.Lender.LoanAsync(loan)).Status);

@@ -68,6 +68,7 @@ public sealed class MovingStoryTests(PostgresServer server)
             await office.DoAsync(new ConnectRail(rail.Kind.Name, $"{rail.Setup.Url}", [.. settings]));
         }
         foreach (var task in Enum.GetValues<RestoreTask>()) await office.DoAsync(new FinishRestoreTask(task));
-        await office.DoAsync(new ResumePayouts("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true));
+        await office.DecideInInboxAsync(
+            new ResumePayouts("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true));
     }
 }

@@ -78,7 +78,7 @@ public sealed class HeldMoneyTests(LedgerHouse house)
     public async Task Savings_that_a_corrected_total_leaves_out_match_the_line_together_with_its_parts()
     {
         var part = await DivideAsync();
-        await Lender.BothAsync(new CorrectTransferTotal(part.Rail, part.Proof, part.Amount));
+        await Lender.BothAsync(new CorrectTransferTotal(part.Rail, part.Proof, part.Amount, Reason: "Typo"));
         var savings = Hold("5760", "FT1", house.Today);
         await RefusesAsync(Codes.Duplicate, Lender.DoAsync(savings));
 

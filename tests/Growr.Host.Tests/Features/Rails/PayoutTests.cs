@@ -128,9 +128,9 @@ public sealed class PayoutTests
         await house.Portal.PassAsync(days: 2);
         await house.UntilAsync(async () => (await house.Lender.AskAsync(new ListPayouts())).Items(),
             listed => listed.Count(one => one.Doubt == PayoutDoubt.ProviderSilent) == 2);
-        await house.Lender.BothAsync(new SettlePayout(paid.Key, "FROM STATEMENT 1"));
+        await house.Lender.BothAsync(new SettlePayout(paid.Key, "FROM STATEMENT 1", Reason: "Seen"));
         Assert.Equal(paid.Facts.On, (await LoanAfterAsync(house, paid)).StartDate);
-        await house.Lender.BothAsync(new SettlePayout(ended.Key));
+        await house.Lender.BothAsync(new SettlePayout(ended.Key, Reason: "Not on the statement"));
         Assert.Equal(LoanStatus.Approved, (await LoanAfterAsync(house, ended)).Status);
         await house.Sim.ModeAsync(new { mute = false });
         await house.PayoutAsync(ended.Key, one => one.Doubt == PayoutDoubt.PaidAfterAll, seconds: 900);
@@ -138,7 +138,7 @@ public sealed class PayoutTests
             async () => await house.Lender.AskAsync(new ListPayouts()), listed => listed.TotalCount == 1);
         await RefusesAsync(Codes.IllegalState, house.Lender.DoAsync(new AddDisbursement(ended.Facts.LoanKey)));
         await RefusesAsync(Codes.IllegalState, house.Lender.DoAsync(new SettlePayout(ended.Key)));
-        Assert.Null((await house.Lender.BothAsync(new DismissPayout(ended.Key))).Doubt);
+        Assert.Null((await house.Lender.BothAsync(new DismissPayout(ended.Key, "Seen"))).Doubt);
         Assert.Equal([(6_000, 1)], await PaidAsync(house, member));
     }
 

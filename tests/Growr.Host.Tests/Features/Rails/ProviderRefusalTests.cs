@@ -180,7 +180,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
         Assert.Equal(1, await GaugeAsync("payouts.waiting"));
         await _house.PassAsync(TimeSpan.FromHours(1));
-        await Lender.BothAsync(new SettlePayout(lost.Key));
+        await Lender.BothAsync(new SettlePayout(lost.Key, Reason: "Not on the statement"));
 
         await Sim.ModeAsync(new { payout = "ok" });
         var next = await SendAsync(lost.LoanKey);

@@ -150,7 +150,7 @@ internal static class MobileMoves
         Assert.False(await office.TryAsync(resume));
         Assert.Null(await office.TryAsync(new SendPayout(payouts[office]), office.Second));
         await office.DoAsync(new ConfirmDisbursement(payouts[office], Proof: slip.Reference), office.Second);
-        await office.DoAsync(resume);
+        await office.DecideInInboxAsync(resume);
     }
 
     [Move]

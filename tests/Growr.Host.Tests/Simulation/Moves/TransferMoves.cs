@@ -32,7 +32,7 @@ internal static class TransferMoves
         play.Err("mistypes the total and one part", async () =>
         {
             Assert.Equal(1, await careless.DecideInInboxAsync(
-                new CorrectTransferTotal(PaymentRail.Bank, slip.Reference, slip.Amount.Kes())));
+                new CorrectTransferTotal(PaymentRail.Bank, slip.Reference, slip.Amount.Kes(), Reason: "Typo")));
             await RepaymentMoves.ReverseAsync(careless, wrong.Key);
             Assert.Contains((await careless.AskAsync(new ListUndividedTransfers())).Edges,
                 edge => edge.Node.Proof == slip.Reference && edge.Node.Rest == secondShare.Kes());

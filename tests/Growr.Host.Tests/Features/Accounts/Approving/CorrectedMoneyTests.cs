@@ -38,7 +38,9 @@ public sealed class CorrectedMoneyTests(PayingHouse house) : IClassFixture<Payin
         await lender.DoAsync(new ConfirmMonthClosing(closing.Id), lender.SecondAdmin);
         var closed = await BankAsync(monthEnd);
 
-        await lender.DoAsync(new CorrectTransferTotal(PaymentRail.Bank, "FT1", Kes("1920"), Reason: "Typo"));
+        var unexplained = new CorrectTransferTotal(PaymentRail.Bank, "FT1", Kes("1920"));
+        Assert.Equal("reason", (await lender.RefusalAsync(unexplained)).Field);
+        await lender.DoAsync(unexplained with { Reason = "Typo" });
         var read = await ApproveAsync(lender);
 
         Assert.Matches("21,920.00.* 1,920.00", read.Description.Replace('\u00a0', ' '));

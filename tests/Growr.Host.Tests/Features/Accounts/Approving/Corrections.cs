@@ -46,7 +46,8 @@ internal sealed class Corrections(PayingHouse house, PortalNode node)
     [
         Of(async one => new ReversePayment((await one.RepayAsync()).Key, "Bounced.", EnteredWrongly: false)),
         Of(async one => new ReverseTransfer("FT1", (await one.RepayAsync("900")).Facts.On, "Typo.", true)),
-        Of(async one => new CorrectTransferTotal((await one.RepayAsync("900")).Facts.Rail, "FT1", Kes("5000000"))),
+        Of(async one => new CorrectTransferTotal(
+            (await one.RepayAsync("900")).Facts.Rail, "FT1", Kes("5000000"), Reason: "Typo")),
         Of(async one => await one.ChargeAsync()),
         Of(async one => new ReverseCashEntry(await one.PostedChargeAsync(), "Typo.")),
         Of(async one => new RevertFunding(await one.FundAsync(), await one.CapitalAsync(), "Typo.", true)),
@@ -69,15 +70,15 @@ internal sealed class Corrections(PayingHouse house, PortalNode node)
         Of(async one => await one.PastMeetingAsync()),
         Of(async one => new CorrectSheet(await one.SheetAsync("5000"), one._loan!.Value, Kes("50"), "Less.")),
         Of(async one => new CancelSheet(await one.SheetAsync("100"), "It rained.")),
-        Of(async one => new SettlePayout(await one.PayoutAsync(OtherAmount)), "not paid"),
-        Of(async one => new SettlePayout(await one.PayoutAsync(OtherAmount), "INVENTED1"), "paid"),
-        Of(async one => new SettlePayout(await one.PayoutAsync(), "INVENTED1"), "never sent"),
+        Of(async one => new SettlePayout(await one.PayoutAsync(OtherAmount), Reason: "Seen"), "not paid"),
+        Of(async one => new SettlePayout(await one.PayoutAsync(OtherAmount), "INVENTED1", Reason: "Seen"), "paid"),
+        Of(async one => new SettlePayout(await one.PayoutAsync(), "INVENTED1", Reason: "Seen"), "never sent"),
         Of(async one => new SettlePayout(await one.WalletPayoutAsync()), "wallet"),
-        Of(async one => new DismissPayout(await one.PayoutAsync(Failed, Paid)), "paid after all"),
-        Of(async one => new DismissPayout(await one.PayoutAsync(Paid, Failed)), "failed after all"),
+        Of(async one => new DismissPayout(await one.PayoutAsync(Failed, Paid), "Seen"), "paid after all"),
+        Of(async one => new DismissPayout(await one.PayoutAsync(Paid, Failed), "Seen"), "failed after all"),
         Of(async one => new DismissSpend("CHAIN", await one.SpendAsync())),
         Of(async one => new DismissArrival(await one.ArrivalAsync(), "Not ours.")),
-        Of(async one => new DismissPrompt(await one.PromptAsync())),
+        Of(async one => new DismissPrompt(await one.PromptAsync(), "Seen")),
         Of(async one => await one.ReviewAsync()),
         Of(async one => await one.ResumptionAsync()),
     ];
@@ -352,7 +353,7 @@ internal sealed class Corrections(PayingHouse house, PortalNode node)
         await office.HoldsAsync(500_000);
         var balance = await office.HoldsAsync(470_000);
         _task = async () => Assert.Single(await Lender.AskAsync(new ListWalletBalances())).Differences();
-        return new(balance.Provider, "BTC", balance.Revision);
+        return new(balance.Provider, "BTC", balance.Revision, "Fees");
     }
 
     private async Task<ResumePayouts> ResumptionAsync()
@@ -361,7 +362,6 @@ internal sealed class Corrections(PayingHouse house, PortalNode node)
         var store = Lender.Gate.Get<AccountsStore>();
         await store.DoAsync(db => RestoreHolds.Of("MPESA").MoveAsync(db, Lender.Tenant, null, node.Node.Now));
         _task = async () => await new RestoreHolds(store).SinceAsync(Lender.Tenant, "MPESA");
-        return new("MPESA", $"Date,Amount,Reference\n{await TodayAsync():O},-70000,QK70000", ["QK70000"],
-            IsComplete: true);
+        return new("MPESA", "Date,Amount,Reference,Balance\n", IsComplete: true);
     }
 }

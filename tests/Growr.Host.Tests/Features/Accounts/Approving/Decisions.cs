@@ -153,7 +153,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
     {
         var (loan, _) = await Office.LoanAsync();
         await DoAsync(new AddRepayment(loan, Office.Of(500), PaymentRail.Bank, "FT1", TransferTotal: Office.Of(900)));
-        return await TwiceAsync(new CorrectTransferTotal(PaymentRail.Bank, "FT1", Office.Of(700)), isDone => isDone);
+        return await TwiceAsync(
+            new CorrectTransferTotal(PaymentRail.Bank, "FT1", Office.Of(700), Reason: "Typo"), isDone => isDone);
     }
 
     private Task<Confirm> RateAsync() =>

@@ -154,7 +154,7 @@ internal sealed class OppositeStories : IAsyncLifetime
         await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false));
         await DoAsync(new RejectReversal(payment.Key));
         await DoAsync(new ReversePayment(payment.Key, "Bounced", EnteredWrongly: false), _lender.SecondAdmin);
-        var dismissal = new DismissPrompt(await _lender.PromptWithoutReceiptAsync(loan));
+        var dismissal = new DismissPrompt(await _lender.PromptWithoutReceiptAsync(loan), "Entered");
         await DoAsync(dismissal);
         await DoAsync(dismissal, _lender.SecondAdmin);
         var charge = new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("50"), "QK200", today);

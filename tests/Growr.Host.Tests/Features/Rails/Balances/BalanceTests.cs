@@ -34,7 +34,7 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         await RefusesAsync(Codes.Conflict, office.FirstAsync(new ReviewBalance("INVOICES", "BTC", first.Revision)));
         await RefusesAsync(Codes.NotFound, office.FirstAsync(new ReviewBalance("INVOICES", "DOC", second.Revision)));
         await RefusesAsync(Codes.RailUnavailable, office.SecondAsync(payout));
-        await office.BothAsync(new ReviewBalance("INVOICES", "BTC", second.Revision));
+        await office.BothAsync(new ReviewBalance("INVOICES", "BTC", second.Revision, "Fees"));
         Assert.Equal((null, null), (await office.HoldsAsync(1_409_997)).Differences());
         await office.IsAsync(await office.SecondAsync(payout), PayoutStatus.Paid);
     }

@@ -80,8 +80,12 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
     {
         var (office, made) = (await house.OfficeAsync(Transfer), Made(40_000));
         var ((intent, source), own) = (await office.InvestedAsync(), office.Office);
-        await office.FirstAsync(new Refund(own.Project, await TypedAsync(office, intent, source, made.Proof)));
+        var typed = await office.FirstAsync(
+            new Refund(own.Project, await TypedAsync(office, intent, source, made.Proof)));
         await office.SeeAsync(made);
+        Assert.Equal([made.Proof], await office.UnknownAsync());
+        await office.SecondAsync(new ConfirmFunding(own.Project, typed.Row.Key));
+        await office.SeeAsync();
         Assert.Empty(await office.UnknownAsync());
         await own.PostAsync(new RevertFunding(
             own.Project, (await own.AccountAsync()).Rows[^1].Row.Key, "Wrong", EnteredWrongly: false));
