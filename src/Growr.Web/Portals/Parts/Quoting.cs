@@ -93,7 +93,7 @@ public sealed class Quoting
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
             made.Obstacle = FormFault.Of(refused, form: null, visit.Words)[0].Text;
-            made.IsClosed = refused.Refusal.Code != Codes.Validation;
+            made.IsClosed = refused.Refusal is { Code: not Codes.Validation, Field: not "duration" };
         }
         return made;
     }

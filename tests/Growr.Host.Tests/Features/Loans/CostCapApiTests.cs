@@ -42,6 +42,7 @@ public sealed class CostCapApiTests(LendingHouse house)
         (await borrower.GetAsync("my/offers")).Says("Old");
         (await borrower.PostAsync($"my/offers/{project}", "quote", "amount=20000", "duration=12"))
             .Says("would need one of 18");
+        (await borrower.GetAsync($"my/offers/{project}?amount=20000&duration=12")).Form("quote");
         var member = await lender.BorrowerAsync();
         await RefusedAsync(Codes.LimitExceeded, lender.ApplyAsync(member, project, duration: 12));
         await lender.ApplyAsync(member, project, duration: 6);
