@@ -54,6 +54,8 @@ ask 'The operator comes in with the setup code' \
 token=$(value accessToken)
 second_factor
 operator=$token
+# A node that other machines can use lends only with a recovery key. A script that includes this one can make it here.
+if declare -F keep_recovery_key >/dev/null; then keep_recovery_key; fi
 ask 'The operator makes an organization, whose only admin decides alone' \
   'mutation($o: NewOrganizationInput!) { createOrganization(commandId: \"org\", organization: $o) { id name } }' \
   '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"'"${TIME_ZONE:-Africa/Nairobi}"'","currency":"KES","approvalPolicy":"SOLE"}}'

@@ -95,14 +95,19 @@ has_backup() {
   [[ $answer == *'"lastGoodAt":"'*'"isDue":false'* ]]
 }
 
-turn_backups_on() {
-  token=$operator
+# The story calls this before it lends.
+keep_recovery_key() {
   ask 'The operator gets the recovery key' '{ newRecoveryKey { secret recipient } }' '{}' >/dev/null
   GROWR_RECOVERY_KEY=$(value secret)
   export GROWR_RECOVERY_KEY
   ask 'The operator has printed the recovery key, and confirms it' \
     'mutation($to: String!) { setBackupRecipient(commandId: \"key\", recipient: $to) }' \
     "{\"to\":\"$(value recipient)\"}"
+}
+
+back_up() {
+  token=$operator
+  ask 'The operator asks for a backup with the loan' 'mutation { backUpNow(commandId: \"lent\") }' '{}'
   eventually has_backup
   manual 'docker compose exec node growr backup list /backups'
 }

@@ -32,7 +32,7 @@ drill() {
   manual 'docker compose up -d --build'
   reach_proxy
   set_up_and_lend
-  turn_backups_on
+  back_up
   ls disk >backups.txt
   page=restore manual 'docker compose run --rm --service-ports -e GROWR_RECOVERY_KEY drill' &
   eventually is_running drill
@@ -73,7 +73,7 @@ upgrade() {
   prepare self-hosted "$work/previous/deploy"
   start_release 2.0.0
   set_up_and_lend
-  turn_backups_on
+  back_up
   cp -r "$root"/deploy/compose/self-hosted/* .
   start_release "$version"
   find_loan
@@ -100,7 +100,7 @@ END
   show 'docker compose up -d'
   reach node 8443 "$PWD/page/growr.crt"
   set_up_and_lend
-  turn_backups_on
+  back_up
   # Operators of release 1.2.0 were told to run this every night.
   export GROWR_BACKUP_PASSPHRASE='eleven herons by the river'
   show 'docker exec -e GROWR_BACKUP_PASSPHRASE growr_node_1 growr backup --to /backups'
@@ -119,7 +119,7 @@ lose_and_restore() {
   reach_proxy
   set_up_and_lend
   said "Open $url/setup"
-  turn_backups_on
+  back_up
   manual 'docker compose exec node growr network id'
   did=$(grep ^did: "$work/said")
   destroy

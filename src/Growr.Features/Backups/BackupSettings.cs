@@ -12,6 +12,9 @@ internal sealed record BackupSettings(IBackupPlace? Place)
 
     public TimeSpan Every { get; init; } = UsualEvery;
 
+    /// <summary>Whether real organizations wait for the recovery key. It is false for a trial.</summary>
+    public bool IsRequired { get; init; }
+
     /// <summary>Takes the place of the key that an operator has set through the API.</summary>
     public AgeRecipient? Recipient { get; init; }
 

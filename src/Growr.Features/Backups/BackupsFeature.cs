@@ -9,7 +9,7 @@ namespace Growr.Features.Backups;
 internal sealed class BackupsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<BackupStore>()
+        .Service<BackupStore>().Service<IWorkGuard, RecoveryKeyGuard>()
         .Job<BackupJob>().Job<IncomingJob>()
         .BeforeServing(on => on.Get<BackupJob>().CompareAtStartAsync())
         .Service<CopyStore>().Job<OrganizationCopies>().Add(CopyProposal.Kind).Add(MoveProposal.Kind)

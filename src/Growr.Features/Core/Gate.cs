@@ -71,6 +71,7 @@ internal sealed class Gate(
         if (use.IsChange)
         {
             node.RequireAcceptedDate();
+            await RequireMayWorkAsync(caller);
             await TakeQuotaAsync(caller);
         }
         T answer;
@@ -156,6 +157,8 @@ internal sealed class Gate(
             return await AnswerAsync();
         if (info.NeedsDate)
             node.RequireAcceptedDate();
+        if (info is { NeedsDate: true, IsEssential: false })
+            await RequireMayWorkAsync(caller);
         if (!info.IsEssential)
             await TakeQuotaAsync(caller);
         var outcome = await (requestId is null
@@ -176,6 +179,12 @@ internal sealed class Gate(
 
         Task<object?> OnceAsync(Call call) =>
             requestId is not null && info.GetsReceipt ? repeats.RunAsync(requestId, call, answer) : answer(call);
+    }
+
+    private async Task RequireMayWorkAsync(Caller caller)
+    {
+        foreach (var guard in Get<IEnumerable<IWorkGuard>>())
+            await guard.RequireMayWorkAsync(caller.Tenant);
     }
 
     // What a quota refuses is not noted: the log would grow by it.

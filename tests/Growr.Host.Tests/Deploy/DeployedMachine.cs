@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Growr.Features.Backups.Age;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Deploy;
@@ -10,6 +11,9 @@ namespace Growr.Host.Tests.Deploy;
 /// </summary>
 internal sealed partial class DeployedMachine : IAsyncDisposable
 {
+    // The members of a cluster need the same one.
+    private static readonly string Recipient = $"{RecoveryKey.New().Recipient}";
+
     private readonly TestFolder _root = new();
     private GrowrProcess? _growr;
     private JsonElement _ready;
@@ -39,6 +43,8 @@ internal sealed partial class DeployedMachine : IAsyncDisposable
     {
         var here = settings.ToDictionary(one => one.Key, Moved);
         DeployedNode.KeepBackupsHere(here, Path.Combine(_root.Path, "backups"));
+        if (here.ContainsKey("GROWR_BACKUP_TO"))
+            here["GROWR_BACKUP_RECIPIENT"] = Recipient;
         _growr = GrowrProcess.StartWith(here, [.. arguments, "--json"]);
         _ready = await _growr.JsonAsync();
     }

@@ -32,8 +32,11 @@ internal sealed class BackupOptions
         Description = "With --backup-to: resolve the alert with this ID from the log, as the page Backups does.",
         HelpName = "ID",
     };
-    // Command lines that were written for release 2.0.0 have it.
-    private readonly Option<bool> _required = new("--require-backups") { Hidden = true };
+    private readonly Option<bool> _required = new("--require-backups")
+    {
+        Description = "Other machines use this node through a tunnel or proxy that no other option names. So it "
+            + "needs backups, although it listens only on loopback.",
+    };
 
     private Option<string?>[] All => [_to, _every, _recipient, _resolved];
 
@@ -43,8 +46,8 @@ internal sealed class BackupOptions
     /// <exception cref="UserError">An option is wrong, or a public node has no place.</exception>
     public BackupSettings Read(ParseResult arguments, string dataFolder, bool isPublic)
     {
-        var needsPlace = isPublic || arguments.GetValue(_required);
-        if (needsPlace && arguments.GetValue(_to) is null)
+        var isRequired = isPublic || arguments.GetValue(_required);
+        if (isRequired && arguments.GetValue(_to) is null)
             throw Wrong("A node that other machines can use does not start without backups. Name a folder on another "
                 + "disk, or a bucket, with --backup-to or GROWR_BACKUP_TO.");
         if (arguments.GetValue(_to) is not { } to)
@@ -56,6 +59,7 @@ internal sealed class BackupOptions
             throw Wrong("--backup-to is inside the data folder, and would be lost with it. Choose another disk.");
         return usual with
         {
+            IsRequired = isRequired,
             Every = arguments.GetValue(_every) is { } every ? Interval(every) : usual.Every,
             ResolvedAlert = arguments.GetValue(_resolved),
             Recipient = arguments.GetValue(_recipient) is not { } key ? null : AgeRecipient.Parse(key)

@@ -7,12 +7,11 @@ internal sealed class Backups(ClusterUnderTest cluster, Person @operator, Schedu
 {
     private string KeyFile => $"{cluster.Room.Folder}/recovery.key";
 
-    /// <summary>None is made before this, so each has loans in it.</summary>
+    /// <summary>The first backup was made before any loan, so this asks for another.</summary>
     public async Task BeginAsync()
     {
-        var key = await @operator.AskAsync("{ newRecoveryKey { secret recipient } }");
-        await Shell.ScriptAsync("""umask 077; echo "$2" >"$1" """, KeyFile, key.Text("secret"));
-        await @operator.ChangeAsync("setBackupRecipient", $"recipient: \"{key.Text("recipient")}\"", selection: null);
+        await Shell.ScriptAsync("""umask 077; echo "$2" >"$1" """, KeyFile, @operator.RecoveryKey);
+        await @operator.ChangeAsync("backUpNow", "", selection: null);
     }
 
     /// <summary>Asks for a backup, and waits until one more is finished.</summary>

@@ -39,12 +39,18 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
         recorder.People.Enqueue(this);
     }
 
+    /// <summary>Of an operator's node, which lends only once it has one.</summary>
+    public string RecoveryKey { get; private set; } = "";
+
     public async Task RegisterOperatorAsync(string setupCode)
     {
         await RegisterAsync(
             "registerOperator",
             $"""setupCode: "{setupCode}", name: "Olive", email: "olive@node.example", {Office.Password}""");
         await AddSecondFactorAsync();
+        var key = await AskAsync("{ newRecoveryKey { secret recipient } }");
+        RecoveryKey = key.Text("secret");
+        await ChangeAsync("setBackupRecipient", $"recipient: \"{key.Text("recipient")}\"", selection: null);
     }
 
     public async Task RegisterAdminAsync(string email, string otp)

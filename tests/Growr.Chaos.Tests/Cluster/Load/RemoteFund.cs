@@ -22,7 +22,7 @@ internal sealed class RemoteFund : IAsyncDisposable
         [
             "--network", ClusterUnderTest.Network, "--join", AddressOf(0), "--trust", cluster.Members[0].NodeDid,
             "--visit-every", $"{visitEvery}", "--ask-loopback", "--http-proxy", hub.Address, "--http-rate", "0",
-            "--backup-to", cluster.BackupFolder,
+            "--backup-to", Directory.CreateDirectory($"{cluster.BackupFolder}-of-fund").FullName,
         ];
         _node = new Member("fund", hub, options, clock: null, new LogFile(logs, "fund")) { IsAlone = true };
         _door = new LoadBalancer(hub, [_node], new LogFile(logs, "fund-answers"));

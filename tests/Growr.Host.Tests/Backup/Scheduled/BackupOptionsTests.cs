@@ -25,6 +25,11 @@ public sealed class BackupOptionsTests
     public void A_wrong_option_is_explained(string typed, string said) =>
         Assert.Contains(said, Assert.Throws<UserError>(() => Read(typed)).Message);
 
+    [Theory, InlineData("", false, false), InlineData("", true, true), InlineData("--require-backups", false, true)]
+    [InlineData("--require-backups=false", true, true)]
+    public void Only_a_trial_works_without_a_recovery_key(string typed, bool isPublic, bool isRequired) =>
+        Assert.Equal(isRequired, Read($"--backup-to data-backups {typed}", isPublic).IsRequired);
+
     [Theory, InlineData("", 60), InlineData("--backup-every 15m", 15), InlineData("--backup-every 2d", 2_880)]
     [InlineData("--require-backups", 60)]
     public void The_interval_is_an_hour_by_default(string typed, int minutes) =>
@@ -37,10 +42,10 @@ public sealed class BackupOptionsTests
     public void An_address_names_the_bucket_the_folder_and_the_region(string text, string prefix, string region) =>
         Assert.Equal(new(new(new(text), "/"), "office", prefix, region), BucketAddress.Parse(text));
 
-    private static BackupSettings Read(string typed)
+    private static BackupSettings Read(string typed, bool isPublic = false)
     {
         var (command, options) = (new Command("run"), new BackupOptions());
         options.AddTo(command);
-        return options.Read(command.Parse(typed), "data", isPublic: false);
+        return options.Read(command.Parse(typed), "data", isPublic);
     }
 }
