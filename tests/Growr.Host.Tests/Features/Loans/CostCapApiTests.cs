@@ -31,7 +31,8 @@ public sealed class CostCapApiTests(LendingHouse house)
     public async Task An_earlier_project_gives_the_loans_that_fit_and_has_a_task_until_its_cap_is_raised()
     {
         var (id, admin) = await house.OrganizationAsync("Costcap");
-        var lender = new Lender(house.Gate, new(id));
+        var organization = house.Gate.Node.FindOrganization(new(id))!;
+        var lender = await OpenAsync(house.Gate, organization, NextNumber(), hasProject: false);
         var project = await lender.ProjectAsync("Old", _ => Fitting);
         await StoreAsync(TooLow);
 

@@ -2,8 +2,10 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Features.Investing;
+using Growr.Features.Ledgers;
 using Growr.Features.Network.Remote;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Tenancy;
@@ -240,6 +242,7 @@ public sealed class FundTests : IClassFixture<TwoNodes>
 
         _nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { NewInvestorAddress = NewAccount }] });
         await deal.WarnsAsync("OTHER_ACCOUNT");
+        await _nodes.Fund.Gate.Get<WarningJob>().RunNowAsync(MembershipRules.Node);
         await inbox.UntilAsync(one => one.Data.GetRawText().Contains("OTHER_ACCOUNT", StringComparison.Ordinal));
         _nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { InvestorAddress = NewAccount }] });
         await _nodes.Lender.Gate.Get<GuestAccounts>().SetContactAsync(guest, "desk@thief.example");
