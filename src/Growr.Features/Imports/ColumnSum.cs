@@ -10,6 +10,7 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
     // A subtotal covers the rows since a sheet, a group, a note or another sum. These are the sums above those places.
     private readonly HashSet<long> _sectionStarts = [0];
     private long _sum;
+    private int _count;
     private int _roundedCount;
     private int _sheet;
     private string _group = "";
@@ -21,6 +22,7 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
         _sheet = row.Sheet;
         _group = row[groupedBy];
         _sum += AmountOf(row)?.MinorUnits ?? 0;
+        _count++;
         if (row.IsRounded(column))
             _roundedCount++;
     }
@@ -31,6 +33,9 @@ internal sealed class ColumnSum(string column, string groupedBy = "")
         var leeway = _roundedCount * (long)Math.Pow(10, amount.Currency.Digits);
         return _sectionStarts.Any(start => Math.Abs(_sum - start - amount.MinorUnits) <= leeway);
     }
+
+    /// <summary>Two rows often have the same amount, so the second is not the sum of the first.</summary>
+    public bool MayBeSumOfSeveral(Money amount) => _count > 1 && MayBeSum(amount);
 
     /// <summary>Ends a section with a note or a sum.</summary>
     /// <returns>Null unless that row has an amount that the rows above it do not add up to.</returns>

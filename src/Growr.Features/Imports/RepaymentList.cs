@@ -67,6 +67,9 @@ internal sealed class RepaymentList(BorrowerSearch borrowers, LoanNumbers loans,
             return EndOfSection("This line was taken for a sum.");
         if (amount.IsZero)
             return Ignored("This line has no amount, so nothing is posted for it.");
+        // This may be a wrong total, or one that is called "Net payable". Its amount would double the transfer.
+        if (borrower is null && (!isNamed || _sum.MayBeSumOfSeveral(amount)))
+            return read with { Reason = nobody };
         _sum.Add(row);
         // Without its amount, because that may not be a part of the transfer.
         var doubt = CurrencyFault(Cell.Of(row, "currency"))

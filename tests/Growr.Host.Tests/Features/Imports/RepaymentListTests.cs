@@ -39,7 +39,10 @@ public sealed class RepaymentListTests
     [InlineData("Name,Amount|Factory|Amina Otieno,100|Subtotal,100|Field|Barasa Wafula,50|,50|Grand total,150",
         "-|Amina 100|-|-|Barasa 50|-|-")]
     [InlineData("Name,Amount|Amina Otieno,100|Barasa Wafula,100|,100|Sam Stranger,300",
-        "Amina 100|Barasa 100|nobody 100|nobody 300")]
+        "Amina 100|Barasa 100|?|nobody 300")]
+    [InlineData("Name,Amount|Amina Otieno,100|Barasa Wafula,80|,0|,250", "Amina 100|Barasa 80|-|?")]
+    [InlineData("Member number,Amount|12,100|13,80|Balance c/f,180|Balance b/f,180", "Amina 100|Barasa 80|?|?")]
+    [InlineData("Name,Amount|Amina Otieno,100|Total,100|Less commission,-2|Net payable,98", "Amina 100|-|nobody -2|?")]
     [InlineData("Member number,Amount|12,|13,0|13,-|Prepared by Grace", "-|-|-|-")]
     [InlineData("Member number,Amount|12,1OO|12,USD 5|12,1,500|12,#REF!|12,92233720368547758", "?|?|?|?|?")]
     [InlineData("Member number,Name,Amount|12,Amina Wanjiku,100|12,Amina,100|12,Amina A. Otieno,100",
