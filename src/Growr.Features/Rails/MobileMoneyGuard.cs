@@ -19,7 +19,8 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
         HandEntry.Outgoing { Direction: PaymentDirection.Disbursement, NamedOn: null } order
             when order.Loan.Status == LoanStatus.Approved => await PaidAfterAllAsync(call, order.Loan.Key),
         HandEntry.PaymentConfirmation { Payment.Facts: { Direction: PaymentDirection.Disbursement } facts } confirmed =>
-            await PaidAfterAllAsync(call, facts.LoanKey, confirmed.Proof),
+            await PaidAfterAllAsync(call, facts.LoanKey, confirmed.Proof)
+            ?? await PostedAsMissingAsync(call, facts.Rail, confirmed.Proof),
         _ => null,
     };
 
@@ -43,6 +44,12 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
     public async Task<(Money Total, DateOnly On)?> ReportedAsync(Call call, string proof, LoanView loan) =>
         await reports.FindAsync(call.Tenant, proof) is { Facts: var facts }
             ? (facts.Amount, await reports.DayAsync(call.Tenant, facts.At))
+            : null;
+
+    private static async Task<RefusedError?> PostedAsMissingAsync(Call call, PaymentRail rail, string? proof) =>
+        rail == PaymentRail.MobileMoney && proof is not null && await Shortages.HasReferenceAsync(call, rail, proof)
+            ? new RefusedError(Codes.IllegalState,
+                "The money with this reference is posted as missing. First reverse that entry in the cash book.")
             : null;
 
     /// <returns>ILLEGAL_STATE if the provider has paid a payout of this loan that was ended, unless the proof can be

@@ -27,4 +27,14 @@ internal sealed record MobilePayout(PayoutView View, PaymentView Payment)
                 return true;
         return false;
     }
+
+    /// <summary>Whether another payout of its loan waits for admins, who may be about to record its money.</summary>
+    public async Task<bool> MayBeRecordedAsync(Call call)
+    {
+        foreach (var key in await new PayoutAttempts(call.Node).OthersAsync(call.Tenant, Payment))
+            if (await call.Node.Payments.Find(call.Tenant, key) is { Status: PaymentStatus.Pending } other
+                && other is { IsHandedOver: false, Facts.Direction: PaymentDirection.Disbursement })
+                return true;
+        return false;
+    }
 }

@@ -37,11 +37,14 @@ internal sealed class PayoutDismissalProposal() : ProposalKind<PayoutDismissal>(
         return payout.Payment.Status == PaymentStatus.Confirmed || await IsUnpostedAsync(call, payout);
     }
 
-    public override Task CheckAsync(Call call, PayoutDismissal change)
+    public override async Task CheckAsync(Call call, PayoutDismissal change)
     {
         var dismiss = CommandOf(call, change);
         EntityTrial.RequireAccepted(call.Node, Payout.Empty(dismiss.EntityId), dismiss);
-        return Task.CompletedTask;
+        var payout = await MobilePayout.ReadAsync(call, change.Key);
+        if (await IsUnpostedAsync(call, payout) && await payout.MayBeRecordedAsync(call))
+            throw new RefusedError(Codes.IllegalState,
+                "Another payout of this loan is waiting. First confirm it with the provider's reference, or stop it.");
     }
 
     public override async Task CarryOutAsync(Call call, Agreed<PayoutDismissal> agreed)

@@ -92,12 +92,30 @@ public sealed class CorrectedMoneyTests(PayingHouse house) : IClassFixture<Payin
         var today = await lender.Gate.Node.TodayAsync(lender.Tenant);
         var confirm = new ConfirmDisbursement((await lender.DoAsync(new AddDisbursement(sent.LoanKey, today))).Key);
 
+        var early = await lender.RefusalAsync(new DismissPayout(sent.Key, "It is posted"));
         var other = await lender.RefusalAsync(confirm with { Proof = "PAID AGAIN" }, lender.SecondAdmin);
         await lender.DoAsync(confirm with { Proof = ProviderNews.Receipt }, lender.SecondAdmin);
 
+        Assert.Contains("Another payout of this loan is waiting", early.Message);
         Assert.Contains("has paid an earlier payout", other.Message);
         Assert.Null((await lender.DoAsync(new DismissPayout(sent.Key))).Doubt);
         Assert.Equal(LoanStatus.Disbursed, (await lender.LoanAsync(sent.LoanKey)).Status);
+        Assert.Equal(Kes("-6000"), await lender.BalanceAsync(LedgerAccount.MobileMoney));
+    }
+
+    [Fact]
+    public async Task A_payout_that_is_posted_as_a_shortage_is_not_posted_to_its_loan_too()
+    {
+        var lender = await FoundAsync();
+        var sent = await lender.SendByPhoneAsync(new(RailOutcome.Failed), new(RailOutcome.Done));
+        await lender.DoAsync(new DismissPayout(sent.Key, "She denies it"));
+        await ApproveAsync(lender);
+        var today = await lender.Gate.Node.TodayAsync(lender.Tenant);
+        var confirm = new ConfirmDisbursement((await lender.DoAsync(new AddDisbursement(sent.LoanKey, today))).Key);
+
+        var twice = await lender.RefusalAsync(confirm with { Proof = ProviderNews.Receipt }, lender.SecondAdmin);
+
+        Assert.Contains("is posted as missing", twice.Message);
         Assert.Equal(Kes("-6000"), await lender.BalanceAsync(LedgerAccount.MobileMoney));
     }
 
