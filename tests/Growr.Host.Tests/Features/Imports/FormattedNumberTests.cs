@@ -6,6 +6,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Imports;
 using Growr.Host.Tests.Features.Accounting;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Imports;
@@ -32,19 +33,20 @@ public sealed class FormattedNumberTests(LedgerHouse house)
             ProjectKey = await lender.ProjectAsync("Earlier"),
             On = new(2026, 1, 2),
         };
-        var bare = await SendLoansAsync(Changed(Loans(), Styles, "&quot;L-&quot;0000", "0"));
+        await Assert.ThrowsAsync<RefusedError>(() => SendLoansAsync(BareLoans(), lender.SecondAdmin));
+        var bare = await SendLoansAsync(BareLoans(), lender.Admin);
 
         var members = await SendAsync(
             WithLetter(LibreOfficeTests.Saved("members-1900.xlsx")),
             file => lender.Gate.Get<MemberImport>().RunAsync(lender.Admin, Scope.UsersOfOwnOrganization, file, form));
-        var loans = await SendLoansAsync(WithLetter(Loans()));
+        var loans = await SendLoansAsync(WithLetter(Loans()), lender.Admin);
 
         Assert.Equal("NEW", bare[..1].Outcomes());
         Assert.Equal("KNOWN KNOWN", members.Outcomes());
         Assert.Equal("KNOWN", loans[..1].Outcomes());
 
-        Task<List<JsonNode>> SendLoansAsync(Stream book) =>
-            SendAsync(book, file => lender.Gate.Get<LoanImport>().RunAsync(lender.Admin, file, form));
+        Task<List<JsonNode>> SendLoansAsync(Stream book, Caller by) =>
+            SendAsync(book, file => lender.Gate.Get<LoanImport>().RunAsync(by, file, form));
 
         async Task<List<JsonNode>> SendAsync(Stream book, Func<SentFile, Task<ImportAnswer>> import) =>
             await (await lender.Gate.Get<FileTurns>().WorkAsync(lender.Tenant, book, import, default))
@@ -72,6 +74,8 @@ public sealed class FormattedNumberTests(LedgerHouse house)
     // Counted from 1900, its days are in this house's past.
     private static MemoryStream Loans() => Changed(
         LibreOfficeTests.Saved("loans-1904.xlsx"), "xl/workbook.xml", "date1904=\"true\"", "date1904=\"false\"");
+
+    private static MemoryStream BareLoans() => Changed(Loans(), Styles, "&quot;L-&quot;0000", "0");
 
     private static MemoryStream WithLetter(MemoryStream book) =>
         Changed(book, Styles, "]00000\"", "]&quot;M-&quot;0000\"");
