@@ -46,6 +46,16 @@ internal sealed class ListPlan
     public Money NewMoney =>
         SumOf(NewParts.Select(part => part.Share.Amount).Concat(NewHeld.Select(held => held.Amount)));
 
+    /// <summary>A row that fits no member and has the sum of several others, such as a total above them.</summary>
+    public RepaymentImportRow? FindPossibleTotal()
+    {
+        var sum = Sum;
+        var counted = _rows.Where(row => row.Amount is not null).ToList();
+        return counted.Count > 2
+            ? counted.Find(row => row is { Borrower: null, Amount: { } amount } && amount == sum - amount)
+            : null;
+    }
+
     public bool IsRefused(ActorId member) => _refused.ContainsKey(member);
 
     public void Refuse(ActorId member, string code, string why) => _refused[member] = new(code, "amount", "", why);

@@ -112,7 +112,8 @@ internal sealed class RepaymentImport(
                 + $"{ValueDate.Text(transfer.On)}. Give that total and that day for each of its parts.");
         if (transfer?.AccountFault(sent.BankAccount) is { } elsewhere)
             return elsewhere;
-        var unread = plan.Rows.FirstOrDefault(row => row is { Outcome: LoanOutcomeOfImport.Refused, Amount: null });
+        var unread = plan.Rows.FirstOrDefault(row => row is { Outcome: LoanOutcomeOfImport.Refused, Amount: null })
+            ?? plan.FindPossibleTotal();
         if (transfer is null && sent.Total is null && unread is not null)
             return Refusal.Invalid("transferTotal", $"Line {unread.Line} leaves it open how much money came, so the "
                 + $"list has no sum. Correct it, or give the amount of the whole transfer.");

@@ -81,6 +81,7 @@ public sealed class RepaymentImportTests(LedgerHouse house)
         await IsRefusedAsync("This list needs 4400.00 KES", List, transfer with { Total = Kes("4399.99") });
         await IsRefusedAsync("This list needs 4000.00 KES", List.Replace("99,A Stranger,", "14,,-"), transfer);
         await IsRefusedAsync("Line 3 leaves it open", List.Replace("1200", "12OO"), transfer);
+        await IsRefusedAsync("Line 2 leaves it open", "Member number,Amount\nRemitted,900\n12,500\n13,400", transfer);
         await IsRefusedAsync("No line of this list", "Member number,Amount\n15,300", transfer);
         await IsRefusedAsync("Another payment already has", List, transfer with { Proof = "used" });
         await RefusesAsync(Codes.Validation, payroll.PostAsync(List, transfer with { On = house.Today.AddDays(1) }));
