@@ -32,11 +32,14 @@ internal static class Shortages
     public static async Task<bool> IsPostedAsync(Call call, CashFacts shortage) =>
         await FindAsync(call, shortage, CashEntryStatus.Posted) is not null;
 
-    /// <summary>Whether the office's cash book has posted a shortage of any amount under a reference.</summary>
-    public static async Task<bool> HasReferenceAsync(Call call, PaymentRail account, string reference) =>
+    /// <returns>ILLEGAL_STATE if the office's cash book has posted the same money as a shortage; otherwise null.
+    /// </returns>
+    public static async Task<RefusedError?> PostedAsMissingAsync(Call call, Func<CashFacts, bool> isSameMoney) =>
         (await CashBook.OfAsync(call.Node, call.FloatOf(null))).Any(entry =>
-            entry is { Status: CashEntryStatus.Posted, Facts: { Kind: CashEntryKind.Shortage } facts }
-            && facts.Account == account && Reference.IsSame(facts.Reference, reference));
+            entry is { Status: CashEntryStatus.Posted, Facts.Kind: CashEntryKind.Shortage } && isSameMoney(entry.Facts))
+            ? new RefusedError(Codes.IllegalState,
+                "The money with this reference is posted as missing. First reverse that entry in the cash book.")
+            : null;
 
     /// <summary>Posts a shortage that admins have agreed on, unless it is posted already.</summary>
     public static async Task PostAsync(Call call, CashFacts shortage, ActorId proposedBy)

@@ -21,6 +21,8 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
         HandEntry.PaymentConfirmation { Payment.Facts: { Direction: PaymentDirection.Disbursement } facts } confirmed =>
             await PaidAfterAllAsync(call, facts.LoanKey, confirmed.Proof)
             ?? await PostedAsMissingAsync(call, facts.Rail, confirmed.Proof),
+        HandEntry.PaymentConfirmation { Payment.Facts: { Direction: not PaymentDirection.Repayment } facts } returned =>
+            await PostedAsMissingAsync(call, facts.Rail, returned.Proof),
         _ => null,
     };
 
@@ -47,9 +49,9 @@ internal sealed class MobileMoneyGuard(RailReports reports, RailAccounts account
             : null;
 
     private static async Task<RefusedError?> PostedAsMissingAsync(Call call, PaymentRail rail, string? proof) =>
-        rail == PaymentRail.MobileMoney && proof is not null && await Shortages.HasReferenceAsync(call, rail, proof)
-            ? new RefusedError(Codes.IllegalState,
-                "The money with this reference is posted as missing. First reverse that entry in the cash book.")
+        rail == PaymentRail.MobileMoney && proof is not null
+            ? await Shortages.PostedAsMissingAsync(
+                call, shortage => shortage.Account == rail && Reference.IsSame(shortage.Reference, proof))
             : null;
 
     /// <returns>ILLEGAL_STATE if the provider has paid a payout of this loan that was ended, unless the proof can be

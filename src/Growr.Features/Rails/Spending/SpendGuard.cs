@@ -11,8 +11,8 @@ internal sealed class SpendGuard(Wallets wallets, AccountsStore store) : IEntryG
 {
     public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry) => !wallets.AreInUse ? null : entry switch
     {
-        HandEntry.PaymentConfirmation confirmation => await OfReferenceAsync(call.Tenant, confirmation.Proof),
-        HandEntry.Refund refund => await OfReferenceAsync(call.Tenant, refund.Proof),
+        HandEntry.PaymentConfirmation confirmation => await OfReferenceAsync(call, confirmation.Proof),
+        HandEntry.Refund refund => await OfReferenceAsync(call, refund.Proof),
         HandEntry.PaymentReversal reversal when await HasLeftAsync(call, reversal.Payment.Key) =>
             new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be reversed. "
                 + "If the money is returned, enter it as a repayment."),
@@ -23,16 +23,18 @@ internal sealed class SpendGuard(Wallets wallets, AccountsStore store) : IEntryG
     };
 
     // Admins type a bare transaction or a link, which the register of proofs takes for another one.
-    private async Task<RefusedError?> OfReferenceAsync(TenantId tenant, string? reference)
+    private async Task<RefusedError?> OfReferenceAsync(Call call, string? reference)
     {
         if (SameMoney.TransactionOf(reference ?? "") is not { } hash)
             return null;
+        var tenant = call.Tenant;
         var spends = await store.DoAsync(db => db.Spends
             .Where(row => row.TenantId == tenant.Value && !row.IsGone && row.Proof.Contains(hash)).ToListAsync());
         return spends.FindAll(row => SameMoney.Names(reference, row.Proof)) is [_, ..] named
             && named.TrueForAll(row => row.State == SpendState.OfPayout)
                 ? new RefusedError(Codes.Duplicate, "This transfer belongs to a payout from a wallet.", "proof")
-                : null;
+                : await Shortages.PostedAsMissingAsync(
+                    call, shortage => SameMoney.Names(reference, shortage.Reference));
     }
 
     private static async Task<bool> HasLeftAsync(Call call, PaymentKey key) =>

@@ -142,6 +142,10 @@ public sealed class CorrectedMoneyTests(PayingHouse house) : IClassFixture<Payin
         var missing = (await office.Office.Lender.JournalAsync()).SelectMany(posting => posting.Lines)
             .Where(line => line.Account == LedgerAccount.CashDifferences);
         Assert.Equal(sent.Amount, Assert.Single(missing).Amount);
+        var byHand = new ConfirmDisbursement(
+            await office.WaitingAsync(sent.LoanKey), Proof: SpendingTests.Mined(sent).Proof[..64]);
+        var twice = await office.Office.Lender.RefusalAsync(byHand, office.Office.Lender.SecondAdmin);
+        Assert.Contains("is posted as missing", twice.Message);
     }
 
     [Fact]
