@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Growr.Features.Accounts;
 
 namespace Growr.Features.Imports;
 

@@ -122,7 +122,8 @@ public sealed class TransferTests
         var inbox = await browser.GetAsync("office/inbox");
         inbox.Says("is not divided yet: FT2601");
         var listed = inbox.LinkTo("office/money/transfer");
-        await scene.SendAsync(scene.Admin, listed, "total", $"transferTotal={(due + due).ToDecimalString()}");
+        await scene.SendAsync(
+            scene.Admin, listed, "total", $"transferTotal={(due + due).ToDecimalString()}", "reason=Mistyped");
         await lender.DoAsync(await lender.ConfirmationAsync(), lender.SecondAdmin);
         var elsewhere = new AddRepayment(loans[1], due, PaymentRail.MobileMoney, "FT2601", TransferTotal: due + due);
         Assert.Equal(Codes.Duplicate, (await lender.RefusalAsync(elsewhere)).Code);

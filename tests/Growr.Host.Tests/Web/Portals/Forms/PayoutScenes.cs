@@ -31,7 +31,7 @@ internal static class PayoutScenes
         await office.HoldsAsync(500_000);
         await office.HoldsAsync(470_000);
         (await (await scene.BrowserAsync()).GetAsync("office")).Says("0.0003 BTC has left the wallet");
-        await scene.SendAsync(scene.Admin, "office/money/wallets", "review");
+        await scene.SendAsync(scene.Admin, "office/money/wallets", "review", "reason=A fee");
         await RefusedAsync(scene, await (office with { Manner = PayoutManner.Invoice }).ConnectAsync());
     }
 
