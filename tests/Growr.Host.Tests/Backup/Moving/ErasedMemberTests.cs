@@ -1,7 +1,6 @@
 using Growr.Features.Accounts;
 using Growr.Features.Erasures;
 using Growr.Host.Tests.Features.Imports;
-using Growr.Host.Tests.Features.Payments;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Jobs;

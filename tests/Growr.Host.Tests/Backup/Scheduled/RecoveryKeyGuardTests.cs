@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Age;
 using Growr.Features.Backups.Places;
-using Growr.Features.Core;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;

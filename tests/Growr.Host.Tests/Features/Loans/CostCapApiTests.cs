@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;

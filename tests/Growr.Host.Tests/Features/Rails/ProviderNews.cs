@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;

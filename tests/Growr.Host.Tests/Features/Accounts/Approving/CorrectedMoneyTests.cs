@@ -4,7 +4,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Accounting;
-using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
@@ -17,7 +16,6 @@ using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals.Forms;
-using Growr.Node.Running;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Node.Running;

@@ -11,7 +11,6 @@ using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Simulation;
-using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Accounts.Approving;

@@ -4,7 +4,6 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
-using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
