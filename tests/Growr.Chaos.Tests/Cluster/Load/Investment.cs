@@ -80,7 +80,8 @@ internal sealed class Investment(Person fund, Office office, Recorder recorder)
             """);
         await ReachAsync("CONFIRMED");
         await TellAsync("signRemoteContract", $$"""
-            {{Id}}, {{Hash}}, {{Office.Password}}, approval: { {{Office.Password}}, reason: "I work alone." }
+            {{Id}}, {{Hash}}, {{Office.Password}}, waitsForBackup: false,
+            approval: { {{Office.Password}}, reason: "I work alone." }
             """);
         await ReachAsync("SIGNED");
         await office.StepAsync(office.SecondAdmin, "countersignContract", $"{Intent}, {Hash}", selection: "key: id");

@@ -233,7 +233,7 @@ public sealed class FundTests : IClassFixture<TwoNodes>
         await using var inbox = await WebhookInbox.OpenAsync();
         var (fund, deal) = await OfferAsync();
         var second = await fund.ColleagueAsync();
-        await fund.Admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [INVESTMENTS]");
+        await fund.Admin.DoAsync("createWebhook", $"url: \"{inbox.Url}\", topics: [WARNINGS]");
         await deal.GoAsync(Move.Request, Move.Accept);
         await deal.TakeAsync(Move.Sign);
         await (deal with { Investor = second }).GoAsync(Move.Sign, Move.Fund);
