@@ -28,7 +28,8 @@ internal static class Replanning
         return CostCap.Allows(rest, on) && RepaymentSchedule.UncappedInterest(rest, on) <= held.Room
             ? null
             : new(Codes.LimitExceeded, $"The loan's limit for interest and penalties leaves only {held.Room} for this "
-                + $"plan, which has more interest. Lower the rate, or give fewer instalments.") { Field = "duration" };
+                + $"plan, which has more interest. Lower the rate, or give fewer instalments.")
+            { Field = "duration" };
     }
 
     public static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
